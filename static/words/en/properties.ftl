@@ -20,16 +20,16 @@ property-sentence = { $property ->
     [ElectionSafety] At most one leader can be elected in a given term.
     [LeaderAppendOnly] A leader never overwrites or deletes entries in its log; it only appends new ones.
     [LogMatching] If two logs contain an entry with the same index and term, they are identical up to and including that entry.
-    [LeaderCompleteness] An entry committed in a given term is in the logs of the leaders of all later terms.
+    [LeaderCompleteness] An entry that is committed in a given term is in the log of every leader for a higher term.
     [StateMachineSafety] No two servers ever apply different entries at the same index.
-    [Monotone] A server's term never decreases, and its commitIndex and lastApplied never decrease while it runs.
-    [DurableCommit] A committed entry is on the disks of a majority, and every server that could be elected has it.
+    [Monotone] A server's term never decreases. Its commitIndex and lastApplied never decrease while the server is running.
+    [DurableCommit] A committed entry is stored on disk by a majority, and every server that could be elected has the entry.
     [OneVote] A server votes for at most one candidate per term.
-    [Order] On every server, the snapshot ends no later than lastApplied, lastApplied is at most commitIndex, and commitIndex lies within the log. For each follower, a leader's matchIndex is below nextIndex.
+    [Order] On every server, the snapshot ends no later than lastApplied, lastApplied is at most commitIndex, and commitIndex lies within the log. A leader's matchIndex for each follower is lower than its nextIndex for that follower.
     [LatestConfiguration] A server always uses the latest configuration in its log.
     [AtMostOnce] A command takes effect at most once, no matter how often it is sent.
     [Linearizability] Clients see a single copy of the data: each operation appears to take effect at one moment between its call and its return.
-   *[Liveness] Once faults end, a leader is soon elected, the logs converge and requests are served.
+   *[Liveness] Once the faults end, a leader is soon elected, the logs converge and requests are served.
 }
 
 # What stands in a log, in a few words: “term 3, x = 1”.
@@ -50,33 +50,33 @@ property-voters-and-others = { $voters }, non-voting { $others }
 property-took-effect-twice = { $client }'s command { $serial } took effect twice on { $server }: at index { $first } and again at index { $second }.
 property-not-on-majority = { $count ->
     [0] { $server } committed entry { $index } (term { $term }) while it was not on any voter's disk.
-    [one] { $server } committed entry { $index } (term { $term }) while, of the voters, only { $holders } had it on disk, which is not a majority of { $configuration }.
-   *[other] { $server } committed entry { $index } (term { $term }) while, of the voters, only { $holders } had it on disk, which is not a majority of { $configuration }.
+    [one] { $server } committed entry { $index } (term { $term }) while the only voter that had it on disk was { $holders }, which is not a majority of { $configuration }.
+   *[other] { $server } committed entry { $index } (term { $term }) while the only voters that had it on disk were { $holders }, which are not a majority of { $configuration }.
 }
-property-could-lead = { $server } could be elected by { $voters }, although it lacks entry { $index } (term { $term }), which { $by } committed in term { $in_term }.
+property-could-lead = { $server } could be elected by { $voters }, although it doesn't have entry { $index } (term { $term }), which { $by } committed in term { $in_term }.
 property-two-leaders = { $first_elected ->
     [yes] { $second_elected ->
         [yes] Term { $term } has two leaders: { $first } and { $second } were both elected in it.
-       *[no] Term { $term } has two leaders: { $first } was elected in it, and { $second }, the leader of an older term, adopted it without stepping down.
+       *[no] Term { $term } has two leaders: { $first } was elected in it, and { $second }, the leader for a lower term, adopted term { $term } without stepping down.
     }
    *[no] { $second_elected ->
-        [yes] Term { $term } has two leaders: { $first }, the leader of an older term, adopted it without stepping down, and { $second } was elected in it.
-       *[no] Term { $term } has two leaders: { $first } and { $second } led older terms and adopted it without stepping down.
+        [yes] Term { $term } has two leaders: { $first }, the leader for a lower term, adopted term { $term } without stepping down, and { $second } was elected in it.
+       *[no] Term { $term } has two leaders: { $first } and { $second } were leaders for lower terms and adopted term { $term } without stepping down.
     }
 }
 property-old-configuration = { $in_snapshot ->
     [yes] { $server } uses the configuration { $used }, but the latest one, in its snapshot up to index { $index }, is { $latest }.
    *[no] { $server } uses the configuration { $used }, but the latest one, in entry { $index } of its log, is { $latest }.
 }
-property-leader-overwrote = { $leader }, the leader of term { $term }, overwrote or deleted entry { $index } of its own log.
-property-leader-lacks = { $leader } leads term { $term } without entry { $index } (term { $of_term }), which { $by } committed in term { $in_term }.
+property-leader-overwrote = { $leader }, the leader for term { $term }, overwrote or deleted entry { $index } of its own log.
+property-leader-lacks = { $leader } is the leader for term { $term } but doesn't have entry { $index } (term { $of_term }), which { $by } committed in term { $in_term }.
 property-other-content = { $same ->
     [yes] Entry { $index } (term { $term }) on { $first } has different contents than it had before.
    *[no] Entry { $index } (term { $term }) has different contents on { $first } and { $second }.
 }
 property-other-predecessor = { $same ->
-    [yes] On { $first }, entry { $index } (term { $term }) used to follow an entry of term { $was }, but now follows one of term { $is }.
-   *[no] Entry { $index } (term { $term }) follows an entry of term { $was } on { $first }, but one of term { $is } on { $second }.
+    [yes] On { $first }, entry { $index } (term { $term }) used to follow an entry from term { $was } but now follows an entry from term { $is }.
+   *[no] Entry { $index } (term { $term }) follows an entry from term { $was } on { $first } but an entry from term { $is } on { $second }.
 }
 property-decreased = { $server }'s { $what } decreased from { $was } to { $is }.
 property-restarted-behind = { $server } restarted in term { $term }, although term { $on_disk } is on its disk.
@@ -94,17 +94,17 @@ property-snapshots-differ = { $same ->
    *[no] { $first } and { $second } have both applied the log up to { $index }, but their snapshots differ.
 }
 property-applied-other-command = { $same ->
-    [yes] At index { $index }, { $first } applied one command, and later another.
+    [yes] At index { $index }, { $first } applied one command and later applied a different command.
    *[no] At index { $index }, { $first } and { $second } applied different commands.
 }
 property-applied-other = { $same ->
-    [yes] At index { $index }, { $first } applied an entry of term { $one }, and later { $equal ->
-        [yes] a different entry of the same term.
-       *[no] a different one, of term { $other }.
+    [yes] At index { $index }, { $first } applied an entry from term { $one } and later applied { $equal ->
+        [yes] a different entry from the same term.
+       *[no] a different entry from term { $other }.
     }
-   *[no] At index { $index }, { $first } applied an entry of term { $one }, but { $second } applied { $equal ->
-        [yes] a different entry of the same term.
-       *[no] a different one, of term { $other }.
+   *[no] At index { $index }, { $first } applied an entry from term { $one }, but { $second } applied { $equal ->
+        [yes] a different entry from the same term.
+       *[no] a different entry from term { $other }.
     }
 }
 
@@ -112,7 +112,7 @@ property-applied-other = { $same ->
 property-elections-go-on = For { $time }, nothing has prevented { $servers } from electing a stable leader, yet the term keeps rising: it was { $was } and is now { $is }.
 property-no-leader = For { $time }, nothing has prevented { $servers } from electing a leader, yet there is no working leader in term { $term }.
 property-follower-behind = At { $at }, the leader { $leader } had entries up to { $index } in its log. { $follower } receives the leader's messages, but has committed entries only up to { $commit }.
-property-no-reply = { $client } sent { $op } at { $at } and still has no result, although { $leader } has led a majority since { $since } or earlier.
+property-no-reply = { $client } sent { $op } at { $at } and still has no result, although { $leader } has been the leader of a majority since { $since } or earlier.
 
 # Labels of the values that prove a violation.
 property-entry-number = entry { $index }
@@ -164,9 +164,9 @@ property-state-after = { $state } after { $request }
 property-state-from-start = { $state }, as at the start
 property-or = { $some }, or { $next }
 property-reply-impossible = { $more ->
-    [0] { $request } returned { $output }{ $when }, which no order of operations explains. At that point, { $key } could only be { $either }.
-    [one] { $request } returned { $output }{ $when }, which no order of operations explains. Possible values of { $key }: { $either }, or one other.
-   *[other] { $request } returned { $output }{ $when }, which no order of operations explains. Possible values of { $key }: { $either }, or { $more } others.
+    [0] { $request } returned { $output }{ $when }, which no order of the operations can explain. At that point, { $key } could only be { $either }.
+    [one] { $request } returned { $output }{ $when }, which no order of the operations can explain. At that point, { $key } could be { $either }, or one other value.
+   *[other] { $request } returned { $output }{ $when }, which no order of the operations can explain. At that point, { $key } could be { $either }, or one of { $more } other values.
 }
 property-reply-against-others = { $request } returned { $output }{ $when }, but earlier replies to other clients only allow { $seen }.
 
@@ -174,8 +174,8 @@ property-reply-against-others = { $request } returned { $output }{ $when }, but 
 property-operation-of = { $client }'s { $op }
 property-operation-done = { $op } (called at { $call }, returned { $answer } at { $ret })
 property-operation-open = { $op } (called at { $call }, never returned)
-property-value-impossible = { $operation } does not fit anywhere among the operations on ‘{ $key }’. No order of the operations that began before its return produces { $value }.
-property-no-place-after = { $operation } does not fit anywhere among the operations on ‘{ $key }’. In the longest valid order, { $before } leaves { $value }.
+property-value-impossible = { $operation } does not fit anywhere among the operations on ‘{ $key }’. No order of the operations that began before it returned produces { $value }.
+property-no-place-after = { $operation } does not fit anywhere among the operations on ‘{ $key }’. In the longest valid order, { $before } leaves the value at { $value }.
 property-no-place = { $operation } does not fit anywhere among the operations on ‘{ $key }’. In the longest valid order, the value before it is { $value }.
 
 # Replies of the key-value store, and the one operation that has no short form.
@@ -203,7 +203,7 @@ goal-misspelled = { $found } is unknown; did you mean ‘{ $near }’?
 goal-unknown-variable = { $found } is unknown; use one of S1 to S{ $most }, or put ‘any { $word }: …’ before it
 goal-unknown = { $found } is unknown
 goal-write = write { $example }
-goal-lost-needs-term = an entry is identified by index and term; write lost(2 of term 1)
+goal-lost-needs-term = an entry is identified by its index and term; write lost(2 of term 1)
 goal-needs-term = the word ‘term’ is missing here, as in ‘2 of term 1’
 goal-needs-property = a property such as ElectionSafety is missing before { $found }
 goal-property-misspelled = { $found } is not a property; did you mean ‘{ $near }’?
@@ -254,16 +254,16 @@ goal-wrong-kind = { $wanted ->
 goal-open-quote = this quote is never closed
 goal-needs-quotes = text goes in quotes; write "{ $word }"
 goal-no-client = a client is expected here; write C1, or S3 for the client at S3
-goal-no-result = a result is waiting, done, failed, unknown or none; for the value that a client has read, write ‘read(C1) = 5’
-goal-guest-values = ‘value’, ‘result’ and ‘read’ are not known in a run with servers of your own
+goal-no-result = the result must be waiting, done, failed, unknown or none; to test the value that a client has read, write ‘read(C1) = 5’
+goal-guest-values = ‘value’, ‘result’ and ‘read’ are not available in a run that uses your own servers
 goal-search-clients = a search has no keys and no clients, so it cannot use ‘{ $word }(…)’
 goal-search-leader = a search does not track which leader a server follows, so it cannot use ‘leader(…)’
 goal-search-fate = ‘{ $word }(…)’ is about the future, which a search cannot ask about
-goal-number-of-past = a number cannot use ‘once’ or ‘lost’
+goal-number-of-past = a numeric expression cannot use ‘once’ or ‘lost’
 goal-search-property = a search only checks the properties of Figure 3, and { $property } is not one of them
 
 # The search for a run that reaches a goal or a state.
-goal-not-from-paper = searches do not support sending one entry at a time, so none can start from a run with the option ‘paper’
+goal-not-from-paper = searches do not support sending one entry at a time, so a search cannot start from a run that uses the ‘paper’ option
 goal-no-such-message = no such message is in flight
 goal-no-pre-vote = the search does not cover PreVote, but { $server } is a pre-candidate; write C or F
 goal-no-snapshot = part of { $server }'s log is in a snapshot; write the terms of all entries
@@ -293,11 +293,11 @@ rule-need = { $what ->
     [snapshots] snapshots
    *[reads] reads that bypass the log
 }
-rule-need-option = the option { $option }
-rule-not-searched = The rule { $rule } was not tested. It needs { $need }, which a search lacks.
-rule-not-fuzzed = The rule { $rule } was not tested. It needs { $need }, which these runs lack.
-rule-not-met = The rule { $rule } was not tested. No run came to a decision that it would have changed.
-rule-needs = It needs { $need }.
+rule-need-option = the { $option } option
+rule-not-searched = The { $rule } rule was not tested because it needs { $need }, which a search doesn't have.
+rule-not-fuzzed = The { $rule } rule was not tested because it needs { $need }, which these runs don't have.
+rule-not-met = The { $rule } rule was not tested because no run reached a decision that the rule would have changed.
+rule-needs = The rule needs { $need }.
 goal-no-run-of-steps = Within the search's bounds, no run of up to { $depth } { $depth ->
     [one] move
    *[other] moves

@@ -70,33 +70,33 @@ rule-turned-off = { $rule ->
     [appendTimerOnlyCurrent] AppendEntries from older terms reset the election timer too.
     [refuseStaleVoteRequest] vote requests from older terms are processed as if they were current.
     [oneVotePerTerm] a server may vote for several candidates in the same term.
-    [voteKeptWithinTerm] a server forgets its vote when it hears from the leader of its term, even if it rejects the leader's entries, and when it steps down within the term.
+    [voteKeptWithinTerm] a server forgets its vote when it steps down without changing its term. It also forgets its vote when it hears from the leader for its term, even if it rejects that leader's entries.
     [logUpToDate] votes are granted regardless of the candidate's log.
     [lastTermFirst] only the lengths of the two logs are compared.
-    [lengthBreaksTies] only the terms of the two last entries are compared.
-    [quorumOfAll] a majority of the servers that have answered is enough.
+    [lengthBreaksTies] only the terms of the two logs' last entries are compared.
+    [quorumOfAll] a candidate needs votes only from a majority of the servers that have answered.
     [candidateStepsBack] a candidate that hears from the leader of its term remains a candidate.
     [refuseStaleAppend] AppendEntries from older terms are processed as if they were current.
-    [prevLogIndex] entries whose predecessor is missing are appended at the end of the log.
+    [prevLogIndex] new entries are appended to the end of the log even if the entry that should come before them is missing.
     [prevLogTerm] the entry at prevLogIndex may have any term.
-    [heartbeatChecked] AppendEntries without entries skip the consistency check, and leaderCommit applies to the follower's whole log.
+    [heartbeatChecked] heartbeats skip the consistency check, and leaderCommit applies to the follower's whole log.
     [deleteConflicts] entries that conflict with the leader's are kept.
     [truncateOnlyOnConflict] everything after prevLogIndex is deleted before new entries are appended.
-    [newTailReplacesSuffix] entries after the last new one are kept, even if an entry before them was replaced.
+    [newTailReplacesSuffix] entries that follow the last new entry are kept, even if an earlier entry was replaced.
     [commitUpToLastNew] a follower sets commitIndex to leaderCommit or to the end of its own log, whichever is smaller.
     [matchFromRequest] a follower that acknowledges a request is assumed to have the leader's whole log.
-    [leaderCountsSelfWhenDurable] a leader counts its own copy of an entry before it is on disk.
+    [leaderCountsSelfWhenDurable] a leader counts its own copy of an entry before the copy is on disk.
     [commitAfterQuorum] a leader commits an entry without waiting for a majority.
     [commitOnlyCurrentTerm] any entry stored by a majority is committed, whatever its term (Figure 8).
     [replyAfterFsync] messages are sent before the state they depend on is on disk.
     [termSurvivesCrash] a restarted server starts in term 0.
-    [voteSurvivesCrash] a restarted server does not remember its vote.
+    [voteSurvivesCrash] a restarted server doesn't remember its vote.
     [logSurvivesCrash] a restarted server has an empty log.
-    [termAndVoteTogether] term and vote are written one after the other, and messages that depend on both are sent after the first write.
-    [checksumEndsLog] an incomplete entry left by an interrupted write is treated as a valid one.
+    [termAndVoteTogether] the term and the vote are written one after the other, and messages that depend on both are sent after the first write.
+    [checksumEndsLog] an incomplete entry left by an interrupted write is treated as a valid entry.
     [freshIdentity] a server whose disk was wiped returns under its old name.
-    [preVote] a follower whose election timeout expires starts an election immediately, and servers grant a PreVote even if they hear from a leader.
-    [checkQuorum] a leader keeps leading even if no majority responds.
+    [preVote] a follower starts an election as soon as it times out, and servers grant a PreVote even if they are hearing from a leader.
+    [checkQuorum] a leader remains leader even if it doesn't hear from a majority.
     [stickiness] a server votes even if it has recently heard from a leader.
     [transferWaitsForCatchUp] TimeoutNow is sent immediately, whatever the receiver's log contains.
     [configurationOnAppend] a configuration takes effect only once it is committed.
@@ -107,83 +107,83 @@ rule-turned-off = { $rule ->
     [learnersCatchUpFirst] a new server becomes a voter as soon as it is added.
     [leaderOutsideNotCounted] a leader that is not part of the configuration counts itself.
     [removedLeaderStepsDownAfterCommit] a leader that removes itself steps down as soon as it has appended the change.
-    [snapshotOnlyIfNewer] a snapshot is installed even if the server has already committed more than it covers.
+    [snapshotOnlyIfNewer] a snapshot is installed even if the server has already committed more than the snapshot covers.
     [snapshotKeepsSuffix] installing a snapshot discards the whole log.
     [snapshotCarriesConfiguration] a server that installs a snapshot keeps its previous configuration.
-    [snapshotCarriesSessions] snapshots do not include the client sessions.
+    [snapshotCarriesSessions] snapshots don't include the client sessions.
     [sessions] a command that arrives twice is applied twice.
     [readConfirmed] a leader answers reads without checking that it is still the leader.
-    [readAfterOwnTermCommit] a new leader treats its commitIndex as up to date from the start.
+    [readAfterOwnTermCommit] a new leader assumes that its commitIndex is up to date as soon as it is elected.
     [leaseBoundedByDrift] a lease lasts as long as the minimum election timeout, measured by the leader's own clock.
     [leaseGivenUpOnTransfer] a leader that transfers its leadership keeps its lease.
-    [leaseNeedsStickiness] leases are used even if servers vote while they hear from a leader.
-    [restartedVoterWaits] a restarted server votes immediately, although it may have heard from a leader just before.
-    [countVotesOnce] every copy of a vote that arrives counts as a vote.
-   *[preVoteLogUpToDate] a PreVote is granted regardless of the server's log.
+    [leaseNeedsStickiness] leases are used even if servers may vote while they are hearing from a leader.
+    [restartedVoterWaits] a restarted server may vote immediately, although it may have heard from a leader just before it crashed.
+    [countVotesOnce] every copy of a vote counts as a separate vote.
+   *[preVoteLogUpToDate] a PreVote is granted regardless of the log of the server that asks for it.
 }
 
 # What happens in the recording that shows what a rule is good for.
 recording-without-rule = { $recording ->
-    [stepDownOnHigherTerm] S1 leads term 2 and learns of term 3, which S2 leads. It adopts term 3 and keeps leading.
-    [dropStaleReplies] Two votes for S1 from term 2 arrive while it is a candidate in term 3, and they count for term 3. The same two voters elect S5 in term 3.
-    [randomisedTimeouts] All servers time out at the same moment and vote for themselves. This repeats in every election.
-    [voteTimerOnlyOnGrant] S1's log is too short for it to win, but its clock runs fast. Each of its vote requests resets the timers of the servers that could win.
-    [appendTimerOnlyCurrent] S1 leads an older term and does not learn that the term is over. Its heartbeats keep S3, which could win, from starting an election.
-    [refuseStaleVoteRequest] A vote granted to a request from an older term has no effect. The reply carries the voter's later term, which ends the candidacy. A candidate that has reached the later term itself ignores the reply, which answers an older request.
+    [stepDownOnHigherTerm] S1, the leader for term 2, learns about term 3, in which S2 is the leader. S1 adopts term 3 but doesn't step down.
+    [dropStaleReplies] Two votes that S1 was granted in term 2 arrive while it is a candidate in term 3, and S1 counts them for term 3. The same two voters also elect S5 in term 3.
+    [randomisedTimeouts] All servers time out at the same moment and vote for themselves. The same thing happens in every election.
+    [voteTimerOnlyOnGrant] S1 can't win because its log is too short, but its fast clock makes it time out first. Each of its vote requests resets the election timers of the servers that could win.
+    [appendTimerOnlyCurrent] S1 is the leader for a term that has ended, but it doesn't find out. Its heartbeats keep S3, which could win, from starting an election.
+    [refuseStaleVoteRequest] Granting a vote to a request from a lower term has no effect, because the reply carries the voter's higher term and turns the candidate into a follower. If the candidate has already reached that higher term, it ignores the reply, which answers an outdated request.
     [oneVotePerTerm] S2 votes for both S1 and S3 in the same term.
-    [voteKeptWithinTerm] S1 wins an election with its own vote, steps down, forgets that vote, and helps to elect S3 in the same term.
-    [voteKeptWithinTerm-heard] S2 votes for S1, receives S1's first heartbeat, forgets its vote, and then votes for S3, whose request for the same term arrives late.
-    [logUpToDate] S3 lacks a committed entry. S2 has the entry but votes for S3 anyway, and S3 wins.
-    [lastTermFirst] S3's log is longer than S2's but ends in an older term. S2 votes for S3 although S3 lacks S2's last entry, which is committed.
-    [lengthBreaksTies] S3's log ends in the same term as S2's but lacks the last entry, which is committed. S2 votes for S3 anyway.
-    [quorumOfAll] S1 and S5 are both isolated. Each wins an election, because it is the only server that answered.
-    [candidateStepsBack] S4 remains a candidate although S2 leads its term. It learns from S2 that the cluster has shrunk, and its votes, too few for five servers, are enough for three.
+    [voteKeptWithinTerm] S1 wins an election with the help of its own vote. It then steps down, forgets that vote and helps to elect S3 in the same term.
+    [voteKeptWithinTerm-heard] S2 votes for S1 but forgets that vote when S1's first heartbeat arrives. When S3's request for the same term arrives late, S2 votes for S3 too.
+    [logUpToDate] S3 is missing a committed entry. S2 has the entry but votes for S3 anyway, and S3 wins.
+    [lastTermFirst] S3's log is longer than S2's, but its last entry is from a lower term. S2 votes for S3 even though S3 doesn't have S2's last entry, which is committed.
+    [lengthBreaksTies] S2's and S3's logs end with the same term, but S3 doesn't have S2's last entry, which is committed. S2 votes for S3 anyway.
+    [quorumOfAll] S1 and S5 are both isolated. Each of them wins an election with just its own vote because no other server answers.
+    [candidateStepsBack] S4 remains a candidate although S2 is the leader for the same term. S4 then learns from S2 that the cluster has shrunk from five servers to three. Its votes weren't a majority of five, but they are a majority of three.
     [refuseStaleAppend] A delayed entry from term 2 replaces an entry that was committed in term 3.
-    [prevLogIndex] S2 has one entry and appends the leader's fourth entry directly after it.
-    [prevLogTerm] S2 appends the leader's fourth entry although the entry before it has a different term in each log.
-    [heartbeatChecked] A heartbeat carries the leader's commitIndex, and S2 commits an entry that no other server has.
-    [deleteConflicts] S2 keeps its second entry, which conflicts with the leader's, and appends the leader's third entry after it.
-    [truncateOnlyOnConflict] Two requests arrive out of order. The delayed one carries fewer entries, so S2 deletes an entry that it has already acknowledged.
-    [newTailReplacesSuffix] S2 replaces its second entry with the leader's but keeps its own third entry, which followed the old one.
-    [commitUpToLastNew] S1 sends S2 a heartbeat while entries are waiting to be sent. Their logs agree only on the first entry, but S2 also commits its own second entry.
-    [commitUpToLastNew-lateReply] S1 processes a delayed rejection from term 2 and lowers nextIndex too far. Its next request ends before S2's own last entry, and S2 commits that entry.
-    [matchFromRequest] S2 acknowledges a heartbeat, and S1 concludes that S2 also has an entry that S1 appended later.
-    [leaderCountsSelfWhenDurable] S3 commits an entry that is only on S2's disk. S3 crashes before the entry reaches its own disk, and then helps to elect S1.
-    [commitAfterQuorum] S1 commits an entry that no other server has, and S2 is elected without it.
-    [commitOnlyCurrentTerm] Figure 8: S1 is leader again in a later term, counts three copies of its entry from term 2, and commits it. S5, whose last entry has term 3, is then elected without that entry.
-    [replyAfterFsync] S2 acknowledges an entry, crashes before the entry is on disk, and helps to elect S3, which lacks it.
-    [replyAfterFsync-heartbeat] While still writing an entry, S2 answers a heartbeat and confirms that its log matches. It crashes and helps to elect S3, which lacks the entry.
-    [termSurvivesCrash] S2 votes for S1, restarts in term 0, and votes for S3 in the term in which it has already voted for S1.
+    [prevLogIndex] S2 has only one entry, but it appends the leader's fourth entry directly after that entry.
+    [prevLogTerm] S2 appends the leader's fourth entry even though the preceding entry is from a different term in each of the two logs.
+    [heartbeatChecked] A heartbeat carries the leader's commitIndex to S2, which then commits an entry that no other server has.
+    [deleteConflicts] S2 keeps its second entry even though it conflicts with the leader's. S2 then appends the leader's third entry after the conflicting entry.
+    [truncateOnlyOnConflict] Two requests arrive out of order. Because the delayed request carries fewer entries, S2 deletes an entry that it has already acknowledged.
+    [newTailReplacesSuffix] S2 replaces its second entry with the leader's, but it keeps its own third entry, which followed the entry that was replaced.
+    [commitUpToLastNew] S1 sends S2 a heartbeat while S1's entries are still waiting to be sent. The two logs agree only on the first entry, but S2 also commits its own second entry.
+    [commitUpToLastNew-lateReply] S1 processes a delayed rejection from term 2 and lowers nextIndex too far. Its next request doesn't reach as far as S2's own last entry, but S2 commits that entry anyway.
+    [matchFromRequest] S2 acknowledges a heartbeat, and S1 wrongly concludes that S2 also has an entry that S1 appended after it sent the heartbeat.
+    [leaderCountsSelfWhenDurable] S3 commits an entry that is only on S2's disk. S3 crashes before the entry reaches its own disk and then helps to elect S1.
+    [commitAfterQuorum] S1 commits an entry that no other server has, and S2 is elected without that entry.
+    [commitOnlyCurrentTerm] As in Figure 8, S1 becomes the leader again in a higher term, counts three copies of its entry from term 2 and commits the entry. S5, whose last entry is from term 3, is then elected without the committed entry.
+    [replyAfterFsync] S2 acknowledges an entry but crashes before the entry is on disk. S2 then helps to elect S3, which doesn't have the entry.
+    [replyAfterFsync-heartbeat] While it is still writing an entry to disk, S2 answers a heartbeat and reports that its log matches the leader's. S2 then crashes and helps to elect S3, which doesn't have the entry.
+    [termSurvivesCrash] S2 votes for S1 and then restarts in term 0. It goes on to vote for S3 in the same term in which it voted for S1.
     [voteSurvivesCrash] S2 votes for S1, restarts without remembering its vote, and votes for S3 in the same term.
-    [logSurvivesCrash] S2 has acknowledged a committed entry. It restarts with an empty log and helps to elect S3, which lacks the entry.
-    [termAndVoteTogether] S2 sends its vote for S1 when its new term is on disk but its vote is not. It crashes and then votes for S3 in the same term.
-    [checksumEndsLog] S2 loses power while writing an entry. After the restart it treats the fragment as a complete entry and applies something that no other server applies.
-    [freshIdentity] S2 is one of two servers with a committed entry. It loses its disk, returns under its old name, and helps to elect S3, which lacks the entry.
-    [preVote] S3 receives nothing, but all servers receive its messages. It starts one election after another, and each higher term deposes a leader that could serve all the others.
-    [checkQuorum] The other servers hear S1, but S1 hears none of them. It cannot commit anything, and its heartbeats keep the others from electing a leader that can.
-    [stickiness] S4 was removed but does not know it. It starts one election after another, and each higher term deposes a leader that could serve the whole cluster.
-    [transferWaitsForCatchUp] S3 is asked to take over while it lacks ten entries. It starts an election, but no other server may vote for it.
-    [configurationOnAppend] After two configuration changes, S2 restarts and uses the old configuration of three servers. It gets two of those three votes, while S4 gets three of five.
-    [oneChangeAtATime] S1 adds S4 and S5 at the same time and is elected by three of five servers. Two of the original three, unaware of either change, elect S2.
-    [changeAfterOwnTermCommit] The bug found in 2015: starting from four servers, S1 adds one and S2 removes one in a different term. The two new configurations have majorities that share no server.
-    [jointPhase] The cluster grows from three to five servers in one step. Three of the five elect S1, and two of the original three elect S2.
-    [learnersNotCounted] S1 commits an entry that only S1 and the non-voting member S4 have. S2 and S3 then elect a leader without it.
-    [learnersCatchUpFirst] S3 is down when S4, whose log is still empty, becomes a voter. Nothing can be committed until S4 has received the whole log.
-    [leaderOutsideNotCounted] S1 has removed itself but counts its own copy of an entry that otherwise only S2 has. S3 and S4 then elect a leader without it.
-    [removedLeaderStepsDownAfterCommit] S1 removes itself, steps down before S2 has received the change, and is shut down. S2 waits forever for S1's vote.
-    [snapshotOnlyIfNewer] A delayed copy of a snapshot makes S2 forget an entry that was committed after the snapshot.
-    [snapshotKeepsSuffix] S2 installs a snapshot and discards the committed entry that follows it in the log.
-    [snapshotCarriesConfiguration] A snapshot takes S2 past two configuration changes, but S2 still uses the old configuration of three servers. It gets two of those three votes, while S4 gets three of five.
-    [snapshotCarriesSessions] S2 installs a snapshot without the client's session. It skips a command that was acknowledged, and later becomes leader.
-    [sessions] A reply is lost, the client repeats its command, and x is incremented twice.
-    [readConfirmed] S1 does not know that S3 is the new leader and has written x. S1 answers a read with the old value.
-    [readAfterOwnTermCommit] S2 is the new leader and does not know yet that x = 1 in its log is committed. It answers a read without that write.
-    [leaseBoundedByDrift] S1's clock is slow and the other clocks are fast, so S1's lease outlasts their election timeouts. They elect S3, and S1 answers a read with the old value.
-    [leaseGivenUpOnTransfer] S1 transfers its leadership to S3 but does not learn that S3 is the leader. It answers a read under the lease it still holds.
+    [logSurvivesCrash] S2 has acknowledged a committed entry. It restarts with an empty log and helps to elect S3, which doesn't have the entry.
+    [termAndVoteTogether] S2 sends S1 its vote after saving the new term but before saving the vote. S2 crashes and then votes for S3 in the same term.
+    [checksumEndsLog] S2 loses power while writing an entry. After restarting, it treats the fragment as a complete entry and applies something that no other server applies.
+    [freshIdentity] S2 is one of the two servers that have a committed entry. It loses its disk, returns under its old name and helps to elect S3, which doesn't have the entry.
+    [preVote] S3 can send messages but can't receive any. It starts one election after another, and each new term forces a leader to step down, even though that leader could serve all the other servers.
+    [checkQuorum] The other servers receive S1's messages, but S1 doesn't receive theirs. S1 can't commit anything, and its heartbeats keep the others from electing a leader that could.
+    [stickiness] S4 doesn't know that it has been removed. It starts one election after another, and each new term forces a leader to step down, even though that leader could serve the whole cluster.
+    [transferWaitsForCatchUp] S3 is asked to take over while it is still missing ten entries. It starts an election, but the other servers have to deny their votes.
+    [configurationOnAppend] After two configuration changes, S2 restarts and uses the old configuration of three servers. S2 wins with two of those three votes, while S4 wins with three votes out of five.
+    [oneChangeAtATime] S1 adds S4 and S5 at the same time and is elected by three of the five servers. Two of the three original servers don't know about either change, and they elect S2.
+    [changeAfterOwnTermCommit] This is the bug that was found in 2015. In a cluster of four servers, S1 adds a server, and S2 removes a server in a different term. The two new configurations have majorities with no server in common.
+    [jointPhase] The cluster grows from three servers to five in one step. Three of the five servers elect S1, while two of the three original servers elect S2.
+    [learnersNotCounted] S1 commits an entry that only S1 and the non-voting member S4 have. S2 and S3 then elect a leader without that entry.
+    [learnersCatchUpFirst] S4 becomes a voter while its log is still empty and S3 is down. Nothing can be committed until S4 has received the whole log.
+    [leaderOutsideNotCounted] S1 has removed itself from the cluster but still counts its own copy of an entry. The only other copy is on S2, so S3 and S4 can then elect a leader that doesn't have the entry.
+    [removedLeaderStepsDownAfterCommit] S1 removes itself and steps down before S2 has received the change. S1 is then shut down, and S2 waits forever for S1's vote.
+    [snapshotOnlyIfNewer] A delayed copy of a snapshot makes S2 forget a committed entry that comes after the snapshot.
+    [snapshotKeepsSuffix] S2 installs a snapshot and discards the committed entry that follows the snapshot in the log.
+    [snapshotCarriesConfiguration] S2 installs a snapshot that covers two configuration changes, but it still uses the old configuration of three servers. S2 wins with two of those three votes, while S4 wins with three votes out of five.
+    [snapshotCarriesSessions] S2 installs a snapshot that doesn't include the client's session. As a result, S2 skips a command that was confirmed to the client, and it later becomes the leader.
+    [sessions] The client repeats its command because the reply was lost, and x is incremented twice.
+    [readConfirmed] S1 doesn't know that S3 has become the leader and written a new value to x, so S1 answers a read with the old value.
+    [readAfterOwnTermCommit] S2, the new leader, doesn't know yet that the entry x = 1 in its log is committed. Its answer to a read therefore misses that write.
+    [leaseBoundedByDrift] Because S1's clock is slow and the other servers' clocks are fast, S1's lease is still running when the others time out. They elect S3, and S1 answers a read with the old value.
+    [leaseGivenUpOnTransfer] S1 transfers its leadership to S3 but doesn't learn that S3 has been elected. S1 then answers a read under the lease that it still holds.
     [leaseNeedsStickiness] S2 has just heard from S1 but votes for S3 anyway. S1 then answers a read under its lease.
-    [restartedVoterWaits] S2 has just heard from S1, restarts, and immediately votes for S3. S1 then answers a read under its lease.
-    [countVotesOnce] S2's vote reaches S1 twice and is counted twice. With S1's own vote, that makes three of five. S3, S4 and S5 elect S5 in the same term.
-   *[preVoteLogUpToDate] S3 lacks an entry and does not receive the infrequent heartbeats from S1, the leader. When S2 has not heard from S1 for a while, it grants S3 a PreVote. S3's higher term then deposes S1, although S3 can never win.
+    [restartedVoterWaits] S2 restarts just after hearing from S1 and immediately votes for S3. S1 then answers a read under its lease.
+    [countVotesOnce] S2's vote reaches S1 twice and is counted twice. Including its own vote, S1 counts three votes out of five. S3, S4 and S5 elect S5 in the same term.
+   *[preVoteLogUpToDate] S3 is missing an entry and doesn't receive the infrequent heartbeats that S1, the leader, sends. When S2 hasn't heard from S1 for a while, it grants S3 a PreVote. S3's higher term then forces S1 to step down, although S3 can never win.
 }
 
 rule-no-server = no server
@@ -207,7 +207,7 @@ why-passed-anyway = { $reason }. The rule is off, { $then }
 
 why-reason = { $rule ->
     [refuseStaleVoteRequest] { $held ->
-        [yes] the request is for term { $left }, which is not older than the voter's term { $right }
+        [yes] the request is for term { $left }, which is not lower than the voter's term { $right }
        *[no] the request is for term { $left }, but the voter is already in term { $right }
     }
     [oneVotePerTerm] { $held ->
@@ -221,15 +221,15 @@ why-reason = { $rule ->
     [lastTermFirst] { $held ->
         [yes] comparing only the lengths of the two logs would give the same result
        *[no] { $left ->
-            [yes] the candidate's log is shorter, but its last entry has a later term
-           *[no] the candidate's log is at least as long, but its last entry has an older term
+            [yes] the candidate's log is shorter, but its last entry is from a higher term
+           *[no] the candidate's log is at least as long, but its last entry is from a lower term
         }
     }
     [lengthBreaksTies] { $held ->
         [yes] comparing only the terms of the last entries would give the same result
        *[no] { $left ->
-            [yes] the candidate's last entry has an older term, but its log is at least as long
-           *[no] the candidate's last entry is not from an older term, but its log is shorter
+            [yes] the candidate's last entry is from a lower term, but its log is at least as long
+           *[no] the candidate's last entry is not from a lower term, but the candidate's log is shorter
         }
     }
     [voteKeptWithinTerm] { $left ->
@@ -238,10 +238,10 @@ why-reason = { $rule ->
     }
     [quorumOfAll] { $held ->
         [yes] all voters have answered ({ $left })
-       *[no] the voters are { $left }, but not all have answered ({ $right } did)
+       *[no] the voters are { $left }, but not all of them have answered ({ $right } did)
     }
     [candidateStepsBack] the server is in term { $left } and heard from a leader while asking for votes
-    [stepDownOnHigherTerm] the server is in term { $left }, and the message has term { $right }
+    [stepDownOnHigherTerm] the server is in term { $left }, and the message is from term { $right }
     [preVote] an election would raise the term from { $left } to { $right }
     [preVoteAsked] { $held ->
         [yes] the voter has not heard from a leader recently and is not the leader itself
@@ -270,14 +270,14 @@ why-reason = { $rule ->
         [yes] the vote was granted, which resets the election timer
        *[no] the vote was denied, and only a granted vote resets the election timer
     }
-    [appendTimerOnlyCurrent] the AppendEntries has term { $left }, but the server is already in term { $right }
+    [appendTimerOnlyCurrent] the AppendEntries request is from term { $left }, but the server is already in term { $right }
     [dropStaleReplies] { $held ->
         [yes] the reply answers a request for term { $left }, and replies for that term still count
        *[no] the reply answers a request for term { $left }, but only replies for term { $right } count now
     }
     [refuseStaleAppend] { $held ->
-        [yes] the leader's request has term { $left }, which is not older than the server's term { $right }
-       *[no] the leader's request has term { $left }, but the server is already in term { $right }
+        [yes] the leader's request is from term { $left }, which is not lower than the server's term { $right }
+       *[no] the leader's request is from term { $left }, but the server is already in term { $right }
     }
     [prevLogIndex] { $held ->
         [yes] prevLogIndex is { $left }, and the log ends at index { $right }
@@ -286,11 +286,11 @@ why-reason = { $rule ->
     [prevLogTerm] { $held ->
         [yes] { $left ->
             [0] prevLogIndex is 0, where all logs match
-           *[other] the entry at prevLogIndex has term { $left } in both logs
+           *[other] the entry at prevLogIndex is from term { $left } in both logs
         }
        *[no] { $left ->
             [none] the log no longer has the entry at prevLogIndex, and prevLogTerm is { $right }
-           *[other] the entry at prevLogIndex has term { $left }, but prevLogTerm is { $right }
+           *[other] the entry at prevLogIndex is from term { $left }, but prevLogTerm is { $right }
         }
     }
     [heartbeatChecked] { $held ->
@@ -303,18 +303,18 @@ why-reason = { $rule ->
     [deleteConflicts] the log matches the leader's only up to index { $left }, but it ends at index { $right }
     [truncateOnlyOnConflict] the log has no conflict up to index { $left }, and prevLogIndex is { $right }
     [newTailReplacesSuffix] { $right ->
-        [0] no entries after the new ones have to be deleted
-        [one] 1 entry follows the replaced ones
-       *[other] { $right } entries follow the replaced ones
+        [0] nothing after the new entries has to be deleted
+        [one] 1 entry follows the replaced entries
+       *[other] { $right } entries follow the replaced entries
     }
     [commitUpToLastNew] { $held ->
         [yes] this request shows that the log is committed up to index { $left }
-       *[no] the request confirms the log only up to index { $left }, but leaderCommit would allow index { $right }
+       *[no] the request only shows that the logs match up to index { $left }, but leaderCommit would allow committing up to index { $right }
     }
     [matchFromRequest] the acknowledged request covered the log up to index { $left }, and the leader's log ends at index { $right }
     [leaderCountsSelfWhenDurable] the leader's log is on disk up to index { $left } and in memory up to index { $right }
     [commitAfterQuorum] { $left ->
-        [0] the leader counts no entry as stored by a majority yet, and its log ends at index { $right }
+        [0] the leader doesn't count any entry as stored by a majority yet, and its log ends at index { $right }
        *[other] a majority has stored the log up to index { $left }, and the leader's log ends at index { $right }
     }
     [commitOnlyCurrentTerm] { $held ->
@@ -336,7 +336,7 @@ why-reason = { $rule ->
        *[no] the latest configuration in the log is { $left }, and the last one known to be committed is { $right }
     }
     [oneChangeAtATime] { $held ->
-        [yes] the latest configuration is at index { $left } and commitIndex is { $right }, so it is committed
+        [yes] the latest configuration is at index { $left } and commitIndex is { $right }, so that configuration is committed
        *[no] the latest configuration is at index { $left }, but commitIndex is only { $right }
     }
     [changeAfterOwnTermCommit] { $held ->
@@ -346,9 +346,9 @@ why-reason = { $rule ->
            *[other] the last entry known to be committed is from term { $left }, but the leader is in term { $right }
         }
     }
-    [jointPhase] the new configuration is { $right }, and the joint one that should come before it is { $left }
-    [learnersNotCounted] a majority of the voters has the log up to index { $left }, and with non-voting members counted it would be index { $right }
-    [leaderOutsideNotCounted] a majority of the voters has the log up to index { $left }, and with the leader counted it would be index { $right }
+    [jointPhase] the new configuration is { $right }, and the joint configuration that should come before it is { $left }
+    [learnersNotCounted] a majority of the voters has the log up to index { $left }, and if non-voting members were counted, the index would be { $right }
+    [leaderOutsideNotCounted] a majority of the voters has the log up to index { $left }, and if the leader were counted, the index would be { $right }
     [learnersCatchUpFirst] { $left ->
         [0] a new server may take up to { $right } { $right ->
             [one] round
@@ -394,14 +394,14 @@ why-reason = { $rule ->
            *[other] the last entry known to be committed is from term { $left }, but the leader is in term { $right }
         }
     }
-    [leaseBoundedByDrift] the lease lasts { $left } with the allowed clock drift and { $right } without it
+    [leaseBoundedByDrift] the lease lasts { $left } if it allows for clock drift and { $right } if it doesn't
     [leaseGivenUpOnTransfer] { $held ->
         [yes] the leader has not asked another server to take over in this term
        *[no] the leader has asked another server to take over in this term
     }
     [leaseNeedsStickiness] { $held ->
-        [yes] servers deny their votes while they hear from a leader
-       *[no] servers may vote even while they hear from a leader
+        [yes] servers deny their votes while they are hearing from a leader
+       *[no] servers may vote even while they are hearing from a leader
     }
    *[restartedVoterWaits] the server has just started and may have heard from a leader before that
 }
@@ -412,8 +412,8 @@ why-refusal = { $rule ->
     [logUpToDate] and the vote is denied
     [preVoteLogUpToDate] and the PreVote is denied
     [countVotesOnce] so the copy is ignored
-    [lastTermFirst] so the last term decides
-    [lengthBreaksTies] so the length decides
+    [lastTermFirst] so the terms of the last entries decide
+    [lengthBreaksTies] so the lengths of the logs decide
     [voteKeptWithinTerm] so it keeps that vote until the term ends
     [quorumOfAll] so a majority of all voters is still required
     [candidateStepsBack] so it becomes a follower
@@ -423,10 +423,10 @@ why-refusal = { $rule ->
     [checkQuorum] so the leader steps down
     [stickiness] so the server does not take part in an election now
     [transferWaitsForCatchUp] so TimeoutNow is not sent yet
-    [randomisedTimeouts] so this one is drawn at random from that range
+    [randomisedTimeouts] so this timeout is drawn at random from that range
     [voteTimerOnlyOnGrant] so the timer keeps running
     [appendTimerOnlyCurrent] so the election timer keeps running
-    [dropStaleReplies] so this one is ignored
+    [dropStaleReplies] so this reply is ignored
     [refuseStaleAppend] so the request is rejected
     [prevLogIndex] so the request fails the consistency check
     [prevLogTerm] so the request fails the consistency check
@@ -441,25 +441,25 @@ why-refusal = { $rule ->
         [0] so commitIndex does not advance
        *[other] so commitIndex does not advance beyond { $left }
     }
-    [commitOnlyCurrentTerm] so the entry is not committed by counting replicas
+    [commitOnlyCurrentTerm] so the leader can't commit the entry by counting replicas
     [replyAfterFsync] so the message is sent once the write is complete
     [termSurvivesCrash] so the server restarts in that term
-    [voteSurvivesCrash] so the server is still bound by it
+    [voteSurvivesCrash] so the server is still bound by that vote
     [logSurvivesCrash] so the server restarts with that log
     [termAndVoteTogether] so they are saved in a single write, and no crash can separate them
     [checksumEndsLog] so the checksum does not match and the fragment is removed
     [freshIdentity] so it may not return under its old name
-    [configurationOnAppend] so the server uses the latest one
+    [configurationOnAppend] so the server uses the latest configuration
     [oneChangeAtATime] so the next change has to wait
-    [changeAfterOwnTermCommit] so it may not change the configuration yet
+    [changeAfterOwnTermCommit] so the leader may not change the configuration yet
     [jointPhase] so majorities of both the old and the new voters are required in between
-    [learnersNotCounted] but they have no vote and are not counted
+    [learnersNotCounted] but those members have no vote and are not counted
     [leaderOutsideNotCounted] but the leader is not a voter and does not count itself
     [learnersCatchUpFirst] { $left ->
         [0] so it starts as a non-voting member
        *[other] so the change is cancelled
     }
-    [removedLeaderStepsDownAfterCommit] so it keeps leading only until that configuration is committed
+    [removedLeaderStepsDownAfterCommit] so it remains leader only until that configuration is committed
     [snapshotOnlyIfNewer] so the snapshot is ignored
     [snapshotKeepsSuffix] so the entries after it are kept
     [snapshotCarriesConfiguration] so the server switches to the snapshot's configuration
@@ -468,11 +468,11 @@ why-refusal = { $rule ->
     [sessionsLate] so the command arrived too late and is not applied
     [sessions] so the command is not applied, because it may have been applied before
     [readConfirmed] so the read waits, because another server may be the leader by now
-    [readAfterOwnTermCommit] so the read waits, because more may be committed than the leader knows
+    [readAfterOwnTermCommit] so the read waits, because more entries may be committed than the leader knows about
     [leaseBoundedByDrift] so the shorter duration applies
     [leaseGivenUpOnTransfer] so its lease is no longer valid
     [leaseNeedsStickiness] so the lease is not used
-   *[restartedVoterWaits] so it acts as if it had, in case that leader holds a lease
+   *[restartedVoterWaits] so it acts as if it had heard from a leader, in case that leader holds a lease
 }
 
 why-anyway = { $rule ->
@@ -482,17 +482,17 @@ why-anyway = { $rule ->
     [preVoteLogUpToDate] so the logs do not matter for a PreVote
     [countVotesOnce] so the copy counts as another vote
     [lastTermFirst] so only the lengths are compared
-    [lengthBreaksTies] so only the last terms are compared
+    [lengthBreaksTies] so only the terms of the last entries are compared
     [voteKeptWithinTerm] so the server forgets that vote and may vote again
     [quorumOfAll] so a majority of the servers that answered is enough
     [candidateStepsBack] so the server keeps asking for votes
     [stepDownOnHigherTerm] so the server adopts the term but keeps its role
     [preVote] so the server starts the election without asking first
     [preVoteAsked] so the voter may still say that it would vote
-    [checkQuorum] so the leader keeps leading, although another leader may have been elected
+    [checkQuorum] so the leader doesn't step down, although another leader may have been elected
     [stickiness] so the server takes part in an election anyway
     [transferWaitsForCatchUp] so TimeoutNow is sent immediately
-    [randomisedTimeouts] so this one is { $right }, like all the others
+    [randomisedTimeouts] so this timeout is { $right }, like all the others
     [voteTimerOnlyOnGrant] so the timer is reset anyway
     [appendTimerOnlyCurrent] so the election timer is reset anyway
     [dropStaleReplies] so the reply is processed anyway
@@ -502,7 +502,7 @@ why-anyway = { $rule ->
     [heartbeatChecked] so the heartbeat is accepted without the check
     [deleteConflicts] so the conflicting entries are kept
     [truncateOnlyOnConflict] so everything after prevLogIndex is deleted
-    [newTailReplacesSuffix] so what follows is kept, although it may not match the entries before it
+    [newTailReplacesSuffix] so the rest of the log is kept, although it may not match the entries before it
     [commitUpToLastNew] so everything up to index { $right } counts as committed
     [matchFromRequest] so the follower is assumed to have the leader's whole log
     [leaderCountsSelfWhenDurable] so the leader counts its own copy up to index { $right }
@@ -515,18 +515,18 @@ why-anyway = { $rule ->
     [termAndVoteTogether] so they are saved one after the other, and a crash can separate them
     [checksumEndsLog] so the fragment is treated as an entry
     [freshIdentity] so the server returns under its old name with no memory of its votes or entries
-    [configurationOnAppend] so the server uses the one known to be committed
+    [configurationOnAppend] so the server uses the last configuration known to be committed
     [oneChangeAtATime] so a second change may start while the first is in progress
     [changeAfterOwnTermCommit] so the leader may start a change, although an earlier leader's change may still be in progress
-    [jointPhase] so the new configuration takes effect immediately, and its majorities need not overlap with the old ones
-    [learnersNotCounted] so they are counted like voters
+    [jointPhase] so the new configuration takes effect immediately, and its majorities need not overlap with the old configuration's majorities
+    [learnersNotCounted] so non-voting members are counted like voters
     [leaderOutsideNotCounted] so the leader counts itself, although it is not a voter
     [learnersCatchUpFirst] { $left ->
         [0] so the new server becomes a voter immediately, even if its log is empty
        *[other] so another round follows
     }
     [removedLeaderStepsDownAfterCommit] so the leader steps down as soon as it has appended that configuration
-    [snapshotOnlyIfNewer] so the snapshot is installed anyway, and everything applied since is lost
+    [snapshotOnlyIfNewer] so the snapshot is installed anyway, and everything applied after the snapshot is lost
     [snapshotKeepsSuffix] so the entries after the snapshot are discarded too
     [snapshotCarriesConfiguration] so the server keeps its own configuration
     [snapshotCarriesSessions] so the server keeps no sessions and cannot tell which commands were already applied
@@ -534,7 +534,7 @@ why-anyway = { $rule ->
     [sessionsLate] so the command is applied although it arrived too late
     [sessions] so the command is applied without a session
     [readConfirmed] so the read is answered immediately, although another server may be the leader by now
-    [readAfterOwnTermCommit] so the read uses the current commitIndex, although more may be committed than the leader knows
+    [readAfterOwnTermCommit] so the read uses the current commitIndex, although more entries may be committed than the leader knows about
     [leaseBoundedByDrift] so the longer duration applies, although other clocks may run faster
     [leaseGivenUpOnTransfer] so the leader relies on its lease anyway
     [leaseNeedsStickiness] so the lease may be used, although another leader may have been elected
@@ -549,7 +549,7 @@ why-log-ends = { $which ->
     [voterEmpty] the voter's log is empty and the candidate's ends with term { $candidate_term } at index { $candidate_index }
     [same] both logs end with term { $voter_term } at index { $voter_index }
     [lengths] both logs end with term { $voter_term }, the candidate's at index { $candidate_index } and the voter's at index { $voter_index }
-   *[terms] the candidate's last entry has term { $candidate_term } and the voter's has term { $voter_term }
+   *[terms] the candidate's last entry is from term { $candidate_term } and the voter's is from term { $voter_term }
 }
 why-log-verdict = { $verdict ->
     [upToDate] which makes the candidate's log at least as up to date
@@ -577,13 +577,13 @@ why-would-vote = { $how ->
     [anyway] { $voter } would vote for { $candidate } in term { $term } because a rule is off, even though { $reason }
    *[unexplained] { $voter } would vote for { $candidate } in term { $term }
 }
-why-unknown-of-guests = Some servers here do not run Wavetank's own code. The events show what they do, but not why
+why-unknown-of-guests = Some of these servers don't run Wavetank's own code, so the events show what they do but not why
 why-own-vote = { $voter } would vote for itself
 
 # Why a server could not win an election, in sentences behind a colon.
 why-no-majority = only { $voters } would vote for it
 why-would-refuse = { $voter } would deny its vote because { $reason }
-why-every-vote = With the option unanimousStart, a candidate whose log is empty needs every vote
+why-every-vote = With the unanimousStart option, a candidate whose log is empty needs every vote
 why-no-contact = { $servers } cannot be reached
 
 why-no-such-server = there is no { $server } (the last server is { $last })
@@ -595,24 +595,24 @@ why-no-vote = { $server } is not a voter, so it does not start an election. Make
 # Why an entry is not committed.
 why-committed = Entry { $index } is committed. { $server }'s commitIndex is { $commit }.
 why-no-leader = There is no leader at the moment, and only a leader can commit entry { $index } (§5.3).
-why-no-entry = { $leader } is the leader but has no entry { $index }. Its log ends at index { $last }.
-why-old-term = Entry { $index } is stored by a majority ({ $voters }), but it is from term { $entry_term }, and { $leader } leads term { $term }. { $on ->
-    [yes] Entries from older terms are not committed by counting replicas. Entry { $index } will be committed together with the first entry of term { $term } that a majority stores (§5.4.2).
-   *[no] The rule against committing it by counting replicas is off, so the next acknowledgement of new entries will commit it (§5.4.2).
+why-no-entry = { $leader } is the leader, but it doesn't have entry { $index }. Its log ends at index { $last }.
+why-old-term = Entry { $index } is stored by a majority ({ $voters }), but it is from term { $entry_term }, and { $leader } is the leader for term { $term }. { $on ->
+    [yes] A leader can't commit an entry from a lower term by counting replicas. Entry { $index } will be committed together with the first entry from term { $term } that a majority stores (§5.4.2).
+   *[no] The rule against committing such an entry by counting replicas is off, so the next acknowledgement of new entries will commit it (§5.4.2).
 }
 why-not-stored = { $known ->
     [yes] As far as { $leader } knows, entry { $index } is stored only on { $servers }.
    *[no] As far as { $leader } knows, no server has stored entry { $index } yet.
 }
 why-needed = { $joint ->
-    [yes] Committing it takes { $of ->
+    [yes] To be committed, it must be stored by { $of ->
         [one] the only new voter
        *[other] { $enough } of the { $of } new voters
     } and { $of_old ->
         [one] the only old voter
        *[other] { $enough_old } of the { $of_old } old voters
     }. No acknowledgement has come from { $missing } (§5.3, §6).
-   *[no] Committing it takes { $of ->
+   *[no] To be committed, it must be stored by { $of ->
         [one] the only voter
        *[other] { $enough } of { $of } voters
     }. No acknowledgement has come from { $missing } (§5.3).
@@ -620,28 +620,28 @@ why-needed = { $joint ->
 why-absent = { $why ->
     [down] { $server } (down)
     [paused] { $server } (paused)
-    [unheard] { $server } (it gets the requests, but its replies are cut off)
+    [unheard] { $server } (it receives the requests, but its replies are cut off)
    *[cut] { $server } (cut off)
 }
 why-all-absent = { $why ->
     [down] { $servers }, which are down
     [paused] { $servers }, which are paused
-    [unheard] { $servers }, which get its requests and heartbeats, but whose replies are cut off
+    [unheard] { $servers }, which receive the leader's requests and heartbeats but whose replies are cut off
    *[cut] { $servers }, which are cut off
 }
 why-learners = Non-voting members do not count: { $learners } (D4.2.1).
-why-leader-outside = { $leader } leads without being a voter, so its own copy does not count (§6).
+why-leader-outside = { $leader } is the leader but not a voter, so its own copy doesn't count (§6).
 why-more = { $first } { $next }
 
 # Which server each server considers the leader.
 why-belief = { $role ->
     [retired] { $server } has lost its disk and cannot return.
     [down] { $server } is down.
-    [leader] { $server } considers itself the leader of term { $term }.
-    [preCandidate] { $server } knows of no leader and is checking whether it could win an election.
-    [candidate] { $server } knows of no leader and is a candidate in term { $term }.
-    [follower] { $server } considers { $leader } the leader of term { $term }.
-   *[alone] { $server } knows of no leader in term { $term }.
+    [leader] { $server } considers itself the leader for term { $term }.
+    [preCandidate] { $server } is checking whether it could win an election and doesn't know who the leader is.
+    [candidate] { $server } is a candidate in term { $term } and doesn't know who the leader is.
+    [follower] { $server } considers { $leader } the leader for term { $term }.
+   *[alone] { $server } doesn't know of a leader for term { $term }.
 }
 
 # What differs between two runs, which have names.
@@ -665,7 +665,7 @@ why-differs-more = { $count ->
 }
 why-nobody = no server
 why-state = { $role ->
-    [leader] the leader of term { $term }
+    [leader] the leader for term { $term }
     [follower] a follower in term { $term }
     [candidate] a candidate in term { $term }
     [preCandidate] a pre-candidate in term { $term }
@@ -674,7 +674,7 @@ why-state = { $role ->
 }
 why-log-terms = { $more ->
     [0] { $one ->
-        [yes] one entry of term { $terms }
+        [yes] one entry from term { $terms }
        *[no] terms { $terms }
     }
    *[other] terms { $terms } and { $more } more
