@@ -22,17 +22,17 @@
 
 verdict-concat = { $first }{ $second }
 verdict-with-hint = { $finding }. { $hint }
-verdict-hint-overdue = It has had { $ms } ms for that
+verdict-hint-overdue = It has had { $ms } ms to act
 verdict-hint-extension = { $extension ->
-    [preVote] If this is PreVote
-    [stickiness] If it ignores candidates while it has a leader
-    [checkQuorum] If this is CheckQuorum
-   *[ticks] If it polls a deadline or counts ticks
+    [preVote] If your server uses PreVote
+    [stickiness] If your server ignores candidates while it has a leader
+    [checkQuorum] If your server uses CheckQuorum
+   *[ticks] If your server polls a deadline or counts ticks
 }, declare that with `{ $line }` { $naming ->
     [Protocol] in the answer to `hello`
    *[other] in your class
 }
-verdict-late-acceptance = { $server } accepted { $to }'s { $kind } in a later step, although it had not acted on it. Only the reply may wait
+verdict-late-acceptance = { $server } accepted { $to }'s { $kind } in a later step, although it had not acted on the request when it arrived. A server may delay only its reply
 verdict-nobody = nobody
 verdict-role = { $role ->
     [Follower] a follower
@@ -43,207 +43,207 @@ verdict-role = { $role ->
 # Follows "its log".
 verdict-log-end = { $index ->
     [0] is empty
-   *[other] ends with entry { $index } of term { $term }
+   *[other] ends with entry { $index } from term { $term }
 }
 verdict-long-log = [({ $hidden } more) { $terms }]
 
 ## Terms, commitIndex and applying
 
 verdict-term-falls = { $server } lowered { -currentTerm } from { $before } to { $after }
-verdict-term-without-cause = { $server } went from term { $before } to { $after }, although no timer ran out and no message had that term
+verdict-term-without-cause = { $server } went from term { $before } to { $after }, although no timer ran out and no message carried that term
 verdict-term-not-adopted = { $server } stayed in term { $term }, although { $from }'s { $kind } has the higher term { $told }
-verdict-no-step-down = { $server } is still { $role } after { $from }'s { $kind } took it from term { $term } to { $told }. A higher term makes every server a follower
-verdict-commit-falls-by-min = { $server } lowered { -commitIndex } from { $before } to { $after }. Figure 2's own min() does that with a short AppendEntries; most servers keep the higher value
+verdict-no-step-down = { $server } is still { $role } after { $from }'s { $kind } raised its term from { $term } to { $told }. A server that sees a higher term must become a follower
+verdict-commit-falls-by-min = { $server } lowered { -commitIndex } from { $before } to { $after }. The min() in Figure 2 has this effect when an AppendEntries ends at a lower index, but most implementations keep the higher value
 verdict-commit-falls = { $server } lowered { -commitIndex } from { $before } to { $after }
 verdict-commit-without-leader = { $server } raised { -commitIndex } to { $after }, although no leader has committed that entry
 verdict-applied-uncommitted = { $server } applied entry { $index }, although its { -commitIndex } is { $commit } and its log has { $last } entries
 verdict-applied-zero = { $server } applied entry 0, although the first entry has index 1
-verdict-applied-again = { $server } applied entry { $index } again, after it had got to entry { $applied }
+verdict-applied-again = { $server } applied entry { $index } again, although it had already applied entries up to index { $applied }
 verdict-applied-out-of-order = { $server } applied entry { $index } without having applied entry { $skipped }
 
 ## Voting
 
-verdict-vote-refused-and-granted = { $server } refused { $from }'s request, and then granted it as well
+verdict-vote-refused-and-granted = { $server } denied { $from }'s request and then also granted it
 verdict-vote-wrongly-granted = { $server } voted for { $from } in term { $term }, although { $why }
-verdict-vote-set-anyway = { $server } did not grant { $from }'s request, since { $why }, but set { -votedFor } to { $from } anyway
+verdict-vote-set-anyway = { $server } did not grant { $from }'s request because { $why }, but it set { -votedFor } to { $from } anyway
 verdict-why-later-term = it is already in term { $term }
 verdict-why-voted = it has already voted for { $other } in that term
-verdict-why-older-log = { $from }'s log is less up-to-date: that log { $theirs }, and the voter's { $own }
+verdict-why-older-log = { $from }'s log is less up to date (it { $theirs }, while the voter's log { $own })
 verdict-vote-not-recorded = { $server } granted its vote to { $from } in term { $term }, but its { -votedFor } is { $vote }
 verdict-vote-withheld = { $server } { $refused ->
-    [yes] refused
+    [yes] denied
    *[no] did not answer
-} { $from }'s request for a vote in term { $term }, although it has voted for nobody else in that term and { $from }'s log is up-to-date: that log { $theirs }, and the voter's { $own }
-verdict-hint-old-vote = Its vote for { $old } belongs to term { $term }, so clear { -votedFor } when the term rises
-verdict-hint-term-first = The later term counts first
-verdict-vote-not-repeated = { $server } has already voted for { $from } in term { $term }, but refused when the request came again. The first reply may have been lost
+} { $from }'s vote request in term { $term }, although it hasn't voted for anyone else in that term and { $from }'s log is at least as up to date as its own. The candidate's log { $theirs }, and the voter's log { $own }
+verdict-hint-old-vote = The vote for { $old } belongs to term { $term }. Clear { -votedFor } whenever the term increases
+verdict-hint-term-first = Compare the terms of the last entries before you compare the lengths of the logs
+verdict-vote-not-repeated = { $server } has already voted for { $from } in term { $term }, but it denied the same request when it arrived again. The first reply may have been lost
 verdict-vote-changed = { $server } changed { -votedFor } from { $old } to { $new } within term { $term }
 verdict-vote-kept = { $server } kept { -votedFor } = { $old } from term { $before } in the new term { $term }
-verdict-vote-unasked = { $server } set { -votedFor } to { $new }, who did not ask for a vote in this step
+verdict-vote-unasked = { $server } set { -votedFor } to { $new }, although { $new } did not ask for a vote in this step
 
 ## Elections
 
-verdict-no-election = { $server } timed out as { $was } in term { $before }, and is now { $role } in term { $term }. It has to become a candidate in term { $next }
+verdict-no-election = { $server } timed out as { $was } in term { $before } and is now { $role } in term { $term }. It should have become a candidate in term { $next }
 verdict-no-vote-for-self = { $server } became a candidate in term { $term }, but its { -votedFor } is { $vote }
-verdict-not-all-asked = { $server } became a candidate in term { $term }, but sent no RequestVote to { $unasked }
-verdict-tally = the votes of { $names }: { $count } of { $servers } servers
+verdict-not-all-asked = { $server } became a candidate in term { $term } but did not send a RequestVote to { $unasked }
+verdict-tally = the votes of { $names } ({ $count } of { $servers } servers)
 verdict-early-win = { $server } became leader in term { $term } with only { $tally }
-verdict-hint-refusal = A refusal is no vote
-verdict-hint-duplicate = One reply arrived twice, and is still one vote
+verdict-hint-refusal = A reply that denies the vote must not be counted
+verdict-hint-duplicate = One reply arrived twice, but it still counts as only one vote
 verdict-hint-earlier-election = A vote from an earlier election does not count
-verdict-hint-miscounts = More than one mistake fits: it may { $mistakes }, or take fewer than { $majority } votes for a majority
-verdict-miscount-refusal = count a refusal
+verdict-hint-miscounts = Several mistakes could explain this: your server may { $mistakes }, or treat fewer than { $majority } votes as a majority
+verdict-miscount-refusal = count a denied vote
 verdict-miscount-duplicate = count one reply twice
 verdict-miscount-earlier-election = count a vote from an earlier election
-verdict-hint-majority = A majority is { $majority }
+verdict-hint-majority = It takes { $majority } votes to make a majority
 verdict-win-without-candidacy = { $server } became leader in term { $term }, although it was no longer a candidate
 verdict-no-win = { $server } is still a candidate in term { $term }, although it has { $tally }
 
 ## Timers
 
-verdict-leader-without-timer = { $server } leads term { $term } with no timer running, so it will send no further heartbeat. A timer fires only once
+verdict-leader-without-timer = { $server } is the leader for term { $term } but has no timer running, so it won't send any more heartbeats. A timer fires only once
 verdict-candidate-without-timer = { $server } is a candidate in term { $term } with no `{ $timer }` timer running, so it will never try again. A timer fires only once
 verdict-no-election-timer = { $server } is { $role } with no timer called `{ $timer }` running, so it will never start an election
-verdict-no-reset-on-vote = { $server } voted for { $from }, but did not reset its election timer
+verdict-no-reset-on-vote = { $server } voted for { $from } but did not reset its election timer
 verdict-reset-without-vote = { $server } reset its election timer, although it did not grant { $from }'s request
-verdict-reset-for-new-term = { $server } restarted its election timeout for the higher term of { $from }'s request, which it did not grant. Many libraries do so, but Figure 2 does not
+verdict-reset-for-new-term = { $server } restarted its election timeout because { $from }'s request had a higher term, although it did not grant the request. Many libraries do this, but Figure 2 does not
 verdict-no-timeout = { $cause ->
-    [start] { $server } started no election in { $ms } ms, although it heard from nobody
+    [start] { $server } did not start an election within { $ms } ms, although it didn't hear from any other server
     [candidate] { $server } started only one election in { $ms } ms, although nobody answered it
-    [deposed] { $server } started no election in the { $ms } ms after it stepped down, although it heard from no leader
-    [refusals] { $server } started no election in { $ms } ms, while it only refused requests for its vote. A refusal must not restart the timeout
-   *[oldLeader] { $server } started no election in { $ms } ms, while it heard only from the leader of an earlier term. That must not restart the timeout
+    [deposed] { $server } did not start an election within { $ms } ms of stepping down, although it didn't hear from a leader
+    [refusals] { $server } did not start an election within { $ms } ms, although all it did in that time was deny vote requests. Denying a vote must not restart the timeout
+   *[oldLeader] { $server } did not start an election within { $ms } ms, although it heard only from the leader of a lower term. Messages from that leader must not restart the timeout
 }
-verdict-timeout-drawn-once = { $server } waits { $ms } ms before every election, and each other server keeps one timeout too. Draw a new one each time
+verdict-timeout-drawn-once = { $server } waits { $ms } ms before every election, and the other servers never change their timeouts either. Choose a new random timeout each time
 verdict-unsupported-timeout = An election timeout of { $ms } ms is too { $is_short ->
     [yes] short
    *[no] long
-}. Timers count in milliseconds, and the paper uses 150 to 300{ $polls ->
-    [yes] . Check that your deadline has the same unit as your clock
+}. Timers are set in milliseconds, and the paper uses 150 to 300{ $polls ->
+    [yes] . Check that your deadline uses the same unit as your clock
    *[no] { "" }
 }
-verdict-no-first-heartbeat = { $server } won term { $term }, but sent no heartbeat to { $untold } right away
+verdict-no-first-heartbeat = { $server } won the election for term { $term } but did not immediately send a heartbeat to { $untold }
 verdict-slow-heartbeat = { $server } let { $ms } ms pass between two heartbeats to { $to }, although an election timeout can be as short as { $shortest } ms
-verdict-reset-for-old-leader = { $server } reset its election timer for { $from }'s AppendEntries of term { $term }, although it is in term { $own }
-verdict-no-reset-on-append = { $server } did not reset its election timer for an AppendEntries from { $from }, the leader of term { $term }. Whether the logs match does not matter
+verdict-reset-for-old-leader = { $server } reset its election timer when it received { $from }'s AppendEntries from term { $term }, although it is in term { $own }
+verdict-no-reset-on-append = { $server } did not reset its election timer when it received an AppendEntries from { $from }, the leader for term { $term }. It has to reset the timer even if the logs don't match
 
 ## Receiving AppendEntries
 
-verdict-append-refused-and-accepted = { $server } refused { $leader }'s AppendEntries, and then accepted it as well
-verdict-no-step-back = { $server } is still a candidate, although { $leader }'s AppendEntries shows that { $leader } leads term { $term }
+verdict-append-refused-and-accepted = { $server } rejected { $leader }'s AppendEntries and then also accepted it
+verdict-no-step-back = { $server } is still a candidate, although { $leader }'s AppendEntries shows that { $leader } is the leader for term { $term }
 verdict-append-request = { $empty ->
     [yes] { $leader }'s empty AppendEntries
    *[no] { $leader }'s AppendEntries
 }
 verdict-append-wrongly-accepted = { $server } accepted { $request }, although { $why }
-verdict-append-refused-with-effect = { $server } refused { $request }, since { $why }, but { $changed } anyway
+verdict-append-refused-with-effect = { $server } rejected { $request } because { $why }, but it { $changed } anyway
 verdict-append-with-effect = { $server } { $changed } because of { $request }, although { $why }
-verdict-why-old-request = it is from term { $term }, and { $server } is already in term { $own }
+verdict-why-old-request = the request is from term { $term } and { $server } is already in term { $own }
 verdict-why-no-entry = { -prevLogIndex } is { $prev } and its own log { $end }
-verdict-why-other-term = { -prevLogTerm } is { $term } and its own entry { $prev } is of term { $own }
+verdict-why-other-term = { -prevLogTerm } is { $term } and its own entry { $prev } is from term { $own }
 verdict-changed-log = changed its log from { $before } to { $after }
 verdict-changed-commit = raised { -commitIndex } to { $commit }
 verdict-changed-role = stepped down
 verdict-append-not-accepted = { $server } { $refused ->
-    [yes] refused
+    [yes] rejected
    *[no] did not answer
 } { $leader }'s AppendEntries, although term { $term } is current and { $prev_index ->
-    [0] { -prevLogIndex } 0 fits every log
-   *[other] its own entry { $prev_index } is of term { $prev_term }, as { -prevLogTerm } says
+    [0] a { -prevLogIndex } of 0 matches every log
+   *[other] its own entry { $prev_index } is from term { $prev_term }, which matches { -prevLogTerm }
 }
-verdict-match-overstated = { $server } replied with { -matchIndex } { $claimed }, although its log is only known to match { $leader }'s up to { $known }
+verdict-match-overstated = { $server } replied with { -matchIndex } { $claimed }, although its log is known to match { $leader }'s only up to index { $known }
 verdict-deleted = { $single ->
     [yes] { $server } deleted entry { $first }, although nothing in { $leader }'s AppendEntries conflicts with it
    *[no] { $server } deleted entries { $first } to { $last }, although nothing in { $leader }'s AppendEntries conflicts with them
 }
-verdict-conflict-kept = { $server } kept its entry { $conflict }, although { $leader }'s AppendEntries has one of term { $theirs } there
-verdict-tail-kept = { $server } replaced the conflicting entry { $conflict }, but kept entry { $differs }, which follows it
-verdict-appended-again = { $server } appended entries from { $leader } that it already had
-verdict-wrong-entry = { $server } accepted { $leader }'s AppendEntries, but its entry { $differs } is not the one that belongs there
+verdict-conflict-kept = { $server } kept its entry { $conflict }, although { $leader }'s AppendEntries has a conflicting entry from term { $theirs } at that index
+verdict-tail-kept = { $server } replaced the conflicting entry { $conflict } but kept entry { $differs }, which comes after it
+verdict-appended-again = { $server } appended entries from { $leader } that were already in its log
+verdict-wrong-entry = { $server } accepted { $leader }'s AppendEntries, but its log has the wrong entry at index { $differs }
 verdict-hint-log = { $same ->
-    [yes] It reports no change of its log { $after }, but it has to be { $expected }
-   *[no] Its log was { $before } and is { $after }, but it has to be { $expected }
+    [yes] It reports that its log is still { $after }, but the log should be { $expected }
+   *[no] Its log changed from { $before } to { $after }, but it should be { $expected }
 }
 verdict-commit-beyond-leader = { $server } raised { -commitIndex } to { $commit }, although { -leaderCommit } is { $told }
-verdict-commit-beyond-request = { $server } raised { -commitIndex } to { $commit }, although { $leader }'s AppendEntries ends at index { $last }. What comes after that may not be { $leader }'s
+verdict-commit-beyond-request = { $server } raised { -commitIndex } to { $commit }, although { $leader }'s AppendEntries ends at index { $last }. Any entries after that index may differ from { $leader }'s
 
 ## Leading, and what a server sends
 
-verdict-office-given-up = { $server } led term { $term }, and became { $role } without having heard of a higher term
-verdict-log-changed-unasked = { $server } changed its log from { $before } to { $after } as { $role }, without an AppendEntries
+verdict-office-given-up = { $server } was the leader for term { $term } but became { $role } without seeing a higher term
+verdict-log-changed-unasked = { $server } changed its log from { $before } to { $after } as { $role }, although it did not receive an AppendEntries
 verdict-leader-changed-log = { $server } changed its log from { $before } to { $after }. A leader never deletes or changes an entry
-verdict-appended-wrong-term = { $server } appended entry { $index } with term { $term }, although it leads term { $own }
-verdict-appended-unasked = { $server } appended entry { $index } with a command that no client gave it as leader, or that it had already appended
-verdict-hint-no-op = A no-op has the command null, or None in Python
-verdict-hint-forwarding = Wavetank does not support forwarding: a follower ignores a command, and its client then tries another server
-verdict-next-not-raised = { $server } left { -nextIndex }[{ $peer }] at { $next }, although { $peer } has just confirmed entry { $end }
-verdict-match-falls = { $server } lowered { -matchIndex }[{ $peer }] from { $old } to { $matched }. Replies arrive out of order, so keep the higher value
-verdict-match-too-high = { $server } has { -matchIndex }[{ $peer }] = { $matched } { $cause }, although { $peer } has confirmed { $confirmed ->
-    [0] no entry
+verdict-appended-wrong-term = { $server } appended entry { $index } with term { $term }, although it is the leader for term { $own }
+verdict-appended-unasked = { $server } appended entry { $index } with a command that it either had already appended or never received from a client while it was leader
+verdict-hint-no-op = If the entry is meant to be a no-op, its command must be null (None in Python)
+verdict-hint-forwarding = Wavetank does not support forwarding. A follower should ignore a command, and the client will then try another server
+verdict-next-not-raised = { $server } left { -nextIndex }[{ $peer }] at { $next }, although { $peer } has just acknowledged entry { $end }
+verdict-match-falls = { $server } lowered { -matchIndex }[{ $peer }] from { $old } to { $matched }. Replies can arrive out of order, so keep the higher value
+verdict-match-too-high = { $server } has { -matchIndex }[{ $peer }] = { $matched } { $cause }, although { $peer } has acknowledged { $confirmed ->
+    [0] no entries
    *[other] entries only up to { $confirmed }
 } in term { $term }. { $wins ->
-    [yes] A leader begins each term with { -matchIndex } 0 for all others
-   *[no] A success confirms only what its `request` had: { -prevLogIndex } plus the number of entries
+    [yes] A leader begins each term with a { -matchIndex } of 0 for every other server
+   *[no] A successful reply acknowledges entries only up to the end of its `request`, which is { -prevLogIndex } plus the number of entries
 }
 verdict-cause-other-server = because of a reply from { $from }
 verdict-cause-win = on becoming leader
 verdict-cause-old-reply = because of a reply from an earlier term
-verdict-cause-refusal = because of a refusal
+verdict-cause-refusal = because of a rejection
 verdict-cause-reply = after a reply
-verdict-cause-no-reply = without a reply
+verdict-cause-no-reply = without having received a reply
 verdict-next-below-one = { $server } set { -nextIndex }[{ $peer }] to { $next }, although the first entry has index 1{ $is_refusal ->
-    [yes] {". "}The same refusal can arrive more than once
+    [yes] {". "}The same rejection can arrive more than once
    *[no] {""}
 }
-verdict-next-for-other-server = { $server } lowered { -nextIndex }[{ $peer }] from { $old } to { $next } because of a refusal from { $from }
-verdict-next-for-old-refusal = { $server } lowered { -nextIndex }[{ $peer }] from { $old } to { $next } because of a refusal from an earlier term
-verdict-next-for-old-request = { $server } lowered { -nextIndex }[{ $peer }] from { $old } to { $next }, although { $peer } only refused a request of an earlier term
+verdict-next-for-other-server = { $server } lowered { -nextIndex }[{ $peer }] from { $old } to { $next } because of a rejection from { $from }
+verdict-next-for-old-refusal = { $server } lowered { -nextIndex }[{ $peer }] from { $old } to { $next } because of a rejection from an earlier term
+verdict-next-for-old-request = { $server } lowered { -nextIndex }[{ $peer }] from { $old } to { $next }, although the request that { $peer } rejected was from an earlier term
 verdict-commit-beyond-log = { $server } raised { -commitIndex } to { $commit }, although its log { $end }
-verdict-commit-without-majority = { $server } committed entry { $commit }, although in term { $term } it is known to be only on { $names }: { $count } of { $servers } servers
-verdict-commit-of-old-term = { $server } committed entry { $commit } of term { $old } by counting its copies, although it leads term { $term }. Only an entry of the current term is committed that way
+verdict-commit-without-majority = { $server } committed entry { $commit }, although in term { $term } the entry is known to be stored only on { $names } ({ $count } of { $servers } servers)
+verdict-commit-of-old-term = { $server } committed entry { $commit } from term { $old } by counting its copies, although the current term is { $term }. A leader may commit an entry in that way only if the entry is from its current term
 verdict-sent-wrong-term = { $server } sent { $to } its { $kind } with term { $term }, although its { -currentTerm } is { $own }
 verdict-sent-wrong-last = { $server } sent { -lastLogIndex } { $last_index } and { -lastLogTerm } { $last_term }, although its log { $end }
 verdict-sent-without-office = { $server } sent AppendEntries to { $to }, although it is { $role }
-verdict-sent-wrong-previous = { $server } sent { $to } { -prevLogIndex } { $prev_index } with { -prevLogTerm } { $prev_term }, although its own term at index { $prev_index } is { $term }
+verdict-sent-wrong-previous = { $server } sent { $to } { -prevLogIndex } { $prev_index } with { -prevLogTerm } { $prev_term }, although its own log has term { $term } at index { $prev_index }
 verdict-sent-missing-previous = { $server } sent { $to } { -prevLogIndex } { $prev_index } with { -prevLogTerm } { $prev_term }, although its log { $end }
-verdict-sent-wrong-entries = { $server } sent { $to } entries that don't follow { -prevLogIndex } { $prev_index } in its own log: what would land at index { $index } is not its entry { $index }
+verdict-sent-wrong-entries = { $server } sent { $to } entries that don't follow { -prevLogIndex } { $prev_index } in its own log. The entry that { $to } would store at index { $index } is not { $server }'s entry { $index }
 verdict-sent-wrong-commit = { $server } sent { $to } { -leaderCommit } { $leader_commit }, although its { -commitIndex } is { $commit }
 
 ## Starting and saving
 
 verdict-started-as = { $server } started as { $role }
-verdict-started-with-commit = { $server } started with { -commitIndex } { $commit }, although that entry is not committed. It has to start at 0
+verdict-started-with-commit = { $server } started with { -commitIndex } { $commit }, although that entry is not committed. A server's { -commitIndex } has to start at 0
 verdict-started-with-term = { $server } started with { -currentTerm } { $own }, although its disk has { $saved }
-verdict-started-with-vote = { $server } started with a vote for { $own }, although its disk has one for { $saved }
+verdict-started-with-vote = { $server } started with a vote for { $own }, although its disk has a vote for { $saved }
 verdict-started-with-log = { $server } started with the log { $own }, although its disk has { $saved }
-verdict-placeholder = { $server } has a placeholder at the start of its log. Report only real entries: the first one in the list has index 1
-verdict-counted-unsaved = { $server } counted itself to commit entry { $commit }, although its disk has only the log { $saved }
-verdict-saved-late = { $server } sent its { $kind } to { $to } first, and saved { $unsaved } only afterwards
+verdict-placeholder = { $server } has a placeholder at the start of its log. Report only real entries, because the first entry in the list is taken to have index 1
+verdict-counted-unsaved = { $server } counted its own copy when it committed entry { $commit }, although the log on its disk is only { $saved }
+verdict-saved-late = { $server } sent its { $kind } to { $to } before it saved { $unsaved }
 verdict-not-saved = { $server } sent its { $kind } to { $to } without having saved { $unsaved }
 verdict-unsaved-term = term { $term } (its disk had term { $saved })
 verdict-unsaved-vote = its vote for { $vote }
 verdict-unsaved-entry = entry { $missing }
 verdict-saved-wrong-term = { $server } saved term { $saved }, although its { -currentTerm } is { $own }
-verdict-saved-wrong-vote = { $server } saved a vote for { $vote } over its vote for { $old } in term { $term }
+verdict-saved-wrong-vote = { $server } overwrote its saved vote for { $old } in term { $term } with a vote for { $vote }
 verdict-saved-wrong-log = { $server } saved the log { $saved }, although its log is { $own }
 
 ## Stalls, and what only a whole run shows
 
-verdict-no-leader = Nobody became leader within { $seconds } s, although a majority could talk. The latest term is { $latest }
-verdict-leaders-lost = { $count } leaders in a row lost office on a healthy network. A leader has to send every server an AppendEntries well within the election timeout, again and again
-verdict-command-not-appended = { $leader } did not append a client's command, although it is leader
+verdict-no-leader = No server became leader within { $seconds } s, although a majority could communicate. The highest term is { $latest }
+verdict-leaders-lost = { $count } leaders in a row had to step down on a healthy network. A leader has to keep sending AppendEntries to every server, at intervals well below the election timeout
+verdict-command-not-appended = { $leader } did not append a client's command, although it is the leader
 verdict-stall = After { $seconds } s on a healthy network, { $what }
-verdict-stall-log = { $server }'s log is still { $log }, and leader { $leader }'s is { $leaders }
+verdict-stall-log = { $server }'s log is still { $log }, while leader { $leader }'s log is { $leaders }
 verdict-hint-reply = The leader needs a reply to each AppendEntries
-verdict-hint-go-back = { $server } keeps refusing, so { $leader } has to go further back
-verdict-hint-send = { $leader } does not send what { $server } lacks
-verdict-stall-match = leader { $leader }'s { -matchIndex }[{ $peer }] is still { $matched }, although { $peer } has confirmed entry { $index }. A success confirms what its `request` had
-verdict-stall-commit = leader { $leader }'s { -commitIndex } is still { $commit }, although entry { $index } of its term is on { $names }, which is a majority
-verdict-stall-follower-commit = { $server }'s { -commitIndex } is still { $commit }, although it has entry { $index } and got { -leaderCommit } { $told }
-verdict-stall-leader-commit = { $leader } has not told { $server } in { -leaderCommit } that it has committed entry { $index }
+verdict-hint-go-back = { $server } keeps rejecting the requests, so { $leader } has to go further back in its log
+verdict-hint-send = { $leader } is not sending the entries that { $server } is missing
+verdict-stall-match = leader { $leader }'s { -matchIndex }[{ $peer }] is still { $matched }, although { $peer } has acknowledged entry { $index }. A successful reply acknowledges everything that its `request` carried
+verdict-stall-commit = leader { $leader }'s { -commitIndex } is still { $commit }, although entry { $index } is from its current term and is stored on a majority ({ $names })
+verdict-stall-follower-commit = { $server }'s { -commitIndex } is still { $commit }, although it has entry { $index } and has received { -leaderCommit } { $told }
+verdict-stall-leader-commit = { $leader } has not used { -leaderCommit } to tell { $server } that entry { $index } is committed
 verdict-stall-apply = { $server } has applied entries only up to { $applied }, although its { -commitIndex } is { $commit }
 verdict-single-server = A cluster of one server does not work. { $what }
-verdict-not-covered = No test of this stage got your server to { $situation ->
+verdict-not-covered = None of this stage's tests got your server to { $situation ->
     [Votes] grant a vote
     [Leads] win an election
     [GetsOldVote] be a candidate when a vote from an earlier election arrives
@@ -251,9 +251,9 @@ verdict-not-covered = No test of this stage got your server to { $situation ->
     [DeletesConflict] delete a conflicting entry
     [Commits] commit an entry as leader
    *[LeadsAgain] lead a second time without a restart
-}, so a part of the stage is untested. Do the earlier stages pass?
+}, so part of the stage is untested. Do the earlier stages pass?
 verdict-violated = { $property } is violated. { $what }
-verdict-fixed-timeout = All five servers time out after exactly { $ms } ms, each time. Draw the election timeout from a range
+verdict-fixed-timeout = All five servers always time out after exactly { $ms } ms. Choose the election timeout at random from a range
 
 ## Where a verdict was found
 
@@ -272,7 +272,7 @@ verdict-scene = { $scene ->
     [crash] a crash after each step
     [grantedVotes] your server votes again and again
     [refusedVotes] a candidate that cannot win keeps asking
-    [deposed] your leader is deposed
+    [deposed] your leader is forced to step down
     [singleServer] a cluster of one
     [heartbeats] our leader sends heartbeats
     [oldLeader] a replaced leader sends heartbeats
@@ -292,32 +292,32 @@ verdict-failed = { $has_place ->
    *[no] This happened in the { $handler } handler, when { $input }
 }
 verdict-not-json = the answer `{ $answer }` is not valid JSON ({ $why })
-verdict-stray-output = the program wrote `{ $line }` to standard output, which is only for answers. Put such text into `printed`, or write it to standard error
+verdict-stray-output = the program wrote `{ $line }` to standard output, which is reserved for answers. Put any other text in `printed`, or write it to standard error
 verdict-never-started = { $server } was never started
 verdict-in-handler = In the { $handler } handler, when { $input }, { $what }
-verdict-step-limit = the run reached its limit of { $limit } steps. Look for messages that cause each other without end
+verdict-step-limit = the run reached its limit of { $limit } steps. Look for messages that trigger each other endlessly
 verdict-flood = { $cause ->
     [rejection] Your leader retries after a rejection that it has already handled
     [success] Your leader keeps answering successful replies with new requests
     [timer] Your timer “{ $name }” fires too often
    *[other] Your servers keep answering { $name } with more messages
 }. The run was stopped after { $limit } steps, and { $count } of them { $cause ->
-    [rejection] sent a request after a rejection. A rejection can arrive twice or late, and each copy starts another chain of retries. Retry only if the rejected request is still the one for that peer's { -nextIndex }
-    [success] sent a request after a success. Send again only if the peer still needs entries that you haven't sent
-    [timer] were this timer's. Timers count milliseconds, and about 50 is enough for a heartbeat
-   *[other] did that. The step shown is the first in which { $server } got the same message again
+    [rejection] sent a request after a rejection. A rejection can arrive twice or late, and each copy starts another chain of retries. Retry only if the rejected request still corresponds to that peer's { -nextIndex }
+    [success] sent a request after a successful reply. Send another request only if the peer still needs entries that you haven't sent
+    [timer] were caused by this timer. Timers are set in milliseconds, and a heartbeat about every 50 ms is enough
+   *[other] sent such an answer. The step shown here is the first in which { $server } received the same message again
 }
 verdict-timer-limit = it has more than { $limit } timers running
 verdict-invalid-answer = the answer is not valid: { $why }
 
 ## Slips in the use of the protocol. Each is a line below a verdict, with its full stop, and need not be its cause
 
-verdict-reply-call = To answer, call `{ $call }`. A value that a handler returns is not sent.
-verdict-servers-share = Your servers share data: one of them answers differently when it runs alone with the same inputs. One process hosts all servers, so keep separate variables for each.
-verdict-sender-missing = Your server reads `{ $field }`, but its own { $kind } does not name the sender there. Send that field too, or read the input's `from`.
-verdict-ignored-types = Wavetank did not count messages of type { $types } as requests or replies. It knows only { $known }.
+verdict-reply-call = To answer a request, call `{ $call }`. A handler's return value is not sent.
+verdict-servers-share = Your servers share data: one of them answers differently when it runs alone with the same inputs. All the servers run in one process, so keep separate variables for each server.
+verdict-sender-missing = Your server reads `{ $field }`, but it doesn't put the sender in that field when it sends its own { $kind }. Either send that field too, or read the input's `from`.
+verdict-ignored-types = Wavetank did not count messages of type { $types } as requests or replies. It recognises only { $known }.
 verdict-ignored-key = Wavetank ignored `{ $key }` in { $place }. Did you mean `{ $meant }`?
-verdict-ignored-keys = Wavetank ignored { $keys } in { $place }, where it knows only { $known }.
+verdict-ignored-keys = Wavetank ignored { $keys } in { $place }, where it recognises only { $known }.
 verdict-ignored-place = { $kind ->
     [hello] the answer to `hello`
     [answer] an answer
@@ -332,8 +332,8 @@ verdict-ignored-place = { $kind ->
 verdict-differs = The same inputs gave two different answers. When { $input },
 verdict-differs-first = the first time it { $outcome };
 verdict-differs-second = the second time it { $outcome }.
-verdict-differs-hint = Look for real time, chance that is not drawn from `seed`, or data that servers share. For a random timeout, give the timer a range
-verdict-differs-hint-kit = Look for a global that servers share, such as a random generator made outside your class, or for chance from the operating system. For a random timeout, give the timer a range
+verdict-differs-hint = Check whether your code reads the real time, uses random numbers that don't come from `seed`, or shares data between servers. To get a random timeout, give the timer a range
+verdict-differs-hint-kit = Look for a global variable that the servers share, such as a random generator made outside your class, or for random numbers from the operating system. To get a random timeout, give the timer a range
 
 ## The script: what a server gets
 
@@ -362,7 +362,7 @@ verdict-step-fields = has { $fields }
 verdict-step-nothing = does nothing
 verdict-step-fails = fails
 verdict-step-runs = runs { $file }:{ $lines }
-verdict-step-differs = answers differently in a replay, so its lines are not known
+verdict-step-differs = answers differently in a replay, so Wavetank can't tell which lines ran
 
 ## The lines of a step. These are facts, and never say that a line is the cause
 
@@ -412,7 +412,7 @@ verdict-no-line = No line of this step { $subject ->
 ## Where printed output ends
 
 verdict-output-cut = [cut after { $limit } characters]
-verdict-ticks-cut = [cut: later output of timers that only set themselves again is left out]
+verdict-ticks-cut = [cut: later output from timers that only restart themselves is left out]
 verdict-later-output-cut = [cut: later output is left out]
 
 ## Faults, and the captions of the run
@@ -458,8 +458,8 @@ verdict-source = { $source ->
     [State] Figure 2, State
     [Persistent] Figure 2, State, persistent state
     [LeaderState] Figure 2, State, volatile state on leaders
-    [Refusals] Figure 2, step 1 and 2 of both RPCs
-    [TermField] Figure 2, the field term of each message
+    [Refusals] Figure 2, steps 1 and 2 of both RPCs
+    [TermField] Figure 2, the term field of each message
     [Compaction] §7
     [SnapshotArguments] Figure 13, arguments
     [Snapshot5] Figure 13, step 5; §7
@@ -482,149 +482,149 @@ verdict-source = { $source ->
    *[other] { $source }
 }
 verdict-cost = { $cost ->
-    [TwoLeaders] Two servers can lead in the same term, and overwrite each other's entries.
-    [StaleLeader] A leader that has been replaced can go on, and overwrite newer entries.
-    [LostWrite] A write can be lost after its client was told that it is done.
+    [TwoLeaders] Two servers can become leader in the same term and overwrite each other's entries.
+    [StaleLeader] A leader that has been replaced can keep acting as leader and overwrite newer entries.
+    [LostWrite] A write can be lost after it has been confirmed to the client.
     [LogsDiffer] Servers can apply different commands at the same index.
-    [NoLeader] The cluster can stay without a leader.
+    [NoLeader] The cluster can be left without a leader.
     [LateLeader] A server that can't win can keep the others from starting an election.
-    [Elections] Needless elections remove a healthy leader.
-    [NoProgress] Clients wait for ever.
-    [Behind] A follower stays behind for ever.
-    [Slow] Entries are sent again without need.
+    [Elections] Unnecessary elections force a healthy leader to step down.
+    [NoProgress] Clients wait forever.
+    [Behind] A follower never catches up.
+    [Slow] Entries are sent again unnecessarily.
     [WrongState] The state machine no longer matches the log, so clients get wrong answers.
     [Untested] The server can't be tested further.
-    [Unrepeatable] A failure can't be repeated or made short.
+    [Unrepeatable] Wavetank can't reproduce a failure or shorten the run that led to it.
     [OffByOne] Every index that Wavetank reads is off by one.
-    [ForgottenPromise] A crash between the two makes the server forget its promise.
-    [WrongWinner] The wrong server can win and erase committed entries, or nobody wins.
-    [RefusalIgnored] What was refused takes effect anyway.
-    [SplitVotes] Candidates time out together and split the vote, again and again.
-    [LateElection] A replaced leader can put off the next election.
-    [EarlyApply] Followers apply entries too early, or never.
+    [ForgottenPromise] If the server crashes after sending but before saving, it forgets what it has promised.
+    [WrongWinner] The wrong server can win an election and erase committed entries, or no server wins at all.
+    [RefusalIgnored] A request takes effect even though it was rejected.
+    [SplitVotes] Candidates keep timing out together and splitting the vote.
+    [LateElection] A leader that has been replaced can delay the next election.
+    [EarlyApply] Followers apply entries too early or not at all.
     [Miscounted] The leader counts entries that this server does not have.
-    [ErasedEntries] A late message erases entries that the leader has counted, so a write can be lost.
+    [ErasedEntries] A late message erases entries that the leader has already counted, so a write can be lost.
     [AppliedTwice] Entries can be applied twice.
-    [WrongCommands] Commands are lost, or applied twice.
-    [StaleReply] A reply from an earlier term can make a second leader, or lose a write.
-    [BeforeLog] The next AppendEntries names an entry before the start of the log.
+    [WrongCommands] Commands are lost or applied twice.
+    [StaleReply] A reply from an earlier term can produce a second leader or cause a write to be lost.
+    [BeforeLog] The next AppendEntries refers to an entry before the start of the log.
     [BrokenGuarantee] One of Raft's guarantees is broken.
     [Crash] The server would crash here.
-    [Nothing] Nothing, as long as no entry is applied twice.
-    [LikeLostMessage] No more than a lost message.
-    [SafeAmongOwnKind] This is safe only among servers that always send the whole rest of their log. With any other leader, servers can apply different commands at the same index.
-    [LaterElection] A candidate that can't win can delay the next election, by one timeout each time it stands.
+    [Nothing] This does no harm as long as no entry is applied twice.
+    [LikeLostMessage] This does no more harm than a lost message.
+    [SafeAmongOwnKind] This is safe only among servers that always send all the remaining entries in their log. With a leader that sends fewer entries, servers can apply different commands at the same index.
+    [LaterElection] A candidate that can't win can delay the next successful election by one timeout each time it asks for votes.
     [SameRivals] Two servers with nearly the same timeout can split the vote many times in a row.
-    [EarlyElection] A follower can time out although the leader is healthy, which costs an election.
-    [NoSingleServer] A cluster of one does nothing. Larger ones are not affected.
-    [BusyCore] It keeps a processor core busy, which can make the course's tests time out.
-    [GrowingLog] The log grows without end.
-    [ZeroField] Whoever decodes it sees its zero value.
+    [EarlyElection] A follower can time out even though the leader is healthy, which causes an unnecessary election.
+    [NoSingleServer] A cluster of one server makes no progress. Larger clusters are not affected.
+    [BusyCore] The loop keeps a processor core busy, which can make the course's tests time out.
+    [GrowingLog] The log grows without limit.
+    [ZeroField] The code that decodes the field sees only its zero value.
     [CourseTest] Raft allows this, but the course's test may fail.
-    [Frozen] The server does nothing more until it is restarted.
+    [Frozen] The server stops responding until it is restarted.
     [Flood] The messages crowd out all other work, so the run can't be finished.
-    [NoHarmSeen] This departs from Figure 2, but did no harm in these runs.
-    [Unproven] A mistake there would go unnoticed.
-    [WrongScale] Tests that depend on time can fail, even if the server keeps every rule.
+    [NoHarmSeen] This departs from Figure 2, but it did no harm in these runs.
+    [Unproven] A mistake in the untested part would go unnoticed.
+    [WrongScale] Tests that depend on timing can fail even if the server follows every rule.
    *[other] { $cost }
 }
 verdict-rule = { $check ->
     [protocol] The program answers each input with one line of JSON in the form that the protocol describes.
     [deterministic] The same inputs must always lead to the same answers.
     [noPlaceholderEntry] The reported log holds only real entries, and the first of them has index 1.
-    [termSurvivesCrash] A server saves { -currentTerm } before it tells anyone of it, and reads it back after a restart.
-    [voteSurvivesCrash] A server saves { -votedFor } before it acts on that vote, and reads it back after a restart.
-    [logSurvivesCrash] A server saves entries before it confirms them, and reads them back after a restart.
-    [startAsFollower] Every server starts as a follower with { -commitIndex } 0, whatever it was before.
-    [replyAfterFsync] Save first, then send: whatever a message promises must already be on disk.
-    [leaderCountsSelfWhenDurable] A leader counts its own copy of an entry only once that copy is saved.
-    [adoptHigherTerm] A server that sees a higher term in a request or a reply makes that term its own.
-    [termNeverFalls] { -currentTerm } can only go up.
-    [termOnlyByRule] The term changes only when a server starts an election or hears of a higher term.
-    [stepDownOnHigherTerm] A leader or candidate that sees a higher term becomes a follower at once.
-    [refuseStaleVoteRequest] A candidate whose term is lower than the voter's gets no vote.
-    [oneVotePerTerm] In each term, a server gives its vote to one candidate at most.
-    [voteKeptWithinTerm] Once { -votedFor } is set, it stays as it is until the term changes.
-    [recordVote] { -votedFor } names exactly the candidate that got this server's vote in the current term.
-    [grantVote] A candidate gets the vote if its term is current, the vote is free, and its log is not behind.
-    [logUpToDate] A candidate whose log is behind the voter's gets no vote.
-    [lastTermFirst] To compare two logs, look first at the terms of their last entries: the higher one wins, whatever the lengths.
-    [lengthBreaksTies] If both logs end in the same term, the candidate's must be at least as long as the voter's.
-    [clearVoteInNewTerm] Each new term brings a fresh vote, so { -votedFor } is cleared when the term rises.
+    [termSurvivesCrash] A server saves { -currentTerm } before it sends that term to another server, and it reads the term back after a restart.
+    [voteSurvivesCrash] A server saves { -votedFor } before it acts on that vote, and it reads the vote back after a restart.
+    [logSurvivesCrash] A server saves entries before it acknowledges them, and it reads them back after a restart.
+    [startAsFollower] Every server starts as a follower with a { -commitIndex } of 0, whatever its role was before.
+    [replyAfterFsync] A server saves before it sends, because whatever a message promises must already be on disk.
+    [leaderCountsSelfWhenDurable] A leader counts its own copy of an entry only after it has saved that copy.
+    [adoptHigherTerm] A server that sees a higher term in a request or a reply adopts that term.
+    [termNeverFalls] A server's { -currentTerm } never decreases.
+    [termOnlyByRule] A server's term changes only when it starts an election or sees a higher term.
+    [stepDownOnHigherTerm] A leader or candidate that sees a higher term immediately becomes a follower.
+    [refuseStaleVoteRequest] A server denies its vote if the candidate's term is lower than its own.
+    [oneVotePerTerm] A server votes for at most one candidate in each term.
+    [voteKeptWithinTerm] Once { -votedFor } is set, it keeps its value until the term changes.
+    [recordVote] A server's { -votedFor } always names the candidate that it voted for in its current term, if there is one.
+    [grantVote] A server grants its vote if the candidate's term is current, the candidate's log is at least as up to date as its own, and it hasn't voted for anyone else.
+    [logUpToDate] A server denies its vote if the candidate's log is less up to date than its own.
+    [lastTermFirst] To compare two logs, look first at the terms of their last entries. The log with the higher term is more up to date, even if it is shorter.
+    [lengthBreaksTies] If the last entries of both logs are from the same term, the candidate's log must be at least as long as the voter's.
+    [clearVoteInNewTerm] A server can vote again in each new term, so it clears { -votedFor } when its term increases.
     [sendCurrentTerm] Every request and every reply carries its sender's { -currentTerm }.
-    [stopAfterRefusal] A refusal ends the handler: the remaining steps for that request are not carried out.
-    [startElection] When its election timer runs out, a follower raises its term by one and becomes a candidate.
-    [newElectionOnTimeout] A candidate keeps its election timer running, and tries again in the next term when it runs out.
-    [electionTimerRuns] Every server that is not leader always has its election timer running.
-    [voteForSelf] A new candidate gives its own vote to itself, and notes that in { -votedFor }.
+    [stopAfterRefusal] Once a server has rejected a request, it skips the remaining steps for that request.
+    [startElection] When its election timer runs out, a follower increments its term and becomes a candidate.
+    [newElectionOnTimeout] A candidate keeps its election timer running and starts a new election in the next term when the timer runs out.
+    [electionTimerRuns] Every server except the leader keeps its election timer running at all times.
+    [voteForSelf] A new candidate votes for itself and records that vote in { -votedFor }.
     [askAllServers] A new candidate asks every other server for its vote.
-    [describeLastEntry] { -lastLogIndex } and { -lastLogTerm } describe the candidate's last entry, and are 0 for an empty log.
-    [quorumOfAll] A candidate needs the votes of more than half of all servers, whether they answer or not.
+    [describeLastEntry] { -lastLogIndex } and { -lastLogTerm } describe the candidate's last entry. Both are 0 if its log is empty.
+    [quorumOfAll] A candidate needs votes from more than half of all the servers in the cluster, not just of those that answer.
     [countOnlyGranted] A reply counts as a vote only if { -voteGranted } is { -true }.
     [countVotesOnce] Each server's vote counts once, however often its reply arrives.
-    [leadOnMajority] A candidate becomes leader as soon as it has a majority, its own vote included.
-    [resetTimerOnGrant] A server that grants its vote starts its election timer afresh.
-    [voteTimerOnlyOnGrant] A follower that refuses its vote leaves its election timer as it is.
-    [randomisedTimeouts] Each election timeout is drawn at random, so that servers rarely time out together.
-    [electLeader] When a majority can talk to each other, one of them must soon become leader.
-    [refuseStaleAppend] An AppendEntries from a lower term is refused and changes nothing.
-    [candidateStepsBack] A candidate that hears from the leader of its term gives up and follows it.
+    [leadOnMajority] A candidate becomes leader as soon as it has a majority of the votes, including its own.
+    [resetTimerOnGrant] A server resets its election timer when it grants its vote.
+    [voteTimerOnlyOnGrant] A follower doesn't reset its election timer when it denies its vote.
+    [randomisedTimeouts] Each election timeout is chosen at random so that servers rarely time out together.
+    [electLeader] When a majority of the servers can communicate, one of them must soon become leader.
+    [refuseStaleAppend] A server rejects an AppendEntries from a lower term without changing its own state.
+    [candidateStepsBack] A candidate that hears from the leader for its current term becomes a follower.
     [resetTimerOnAppend] Every AppendEntries from the current leader restarts the election timer, even if the logs don't match.
-    [appendTimerOnlyCurrent] An AppendEntries from a lower term leaves the election timer as it is.
-    [leaderKeepsOffice] A leader stays leader until it hears of a higher term.
+    [appendTimerOnlyCurrent] An AppendEntries from a lower term doesn't restart the election timer.
+    [leaderKeepsOffice] A leader remains leader until it sees a higher term.
     [onlyLeaderSends] Only a leader sends AppendEntries.
     [sendHeartbeats] A leader keeps sending AppendEntries to every server, often enough that no election timer runs out.
-    [describePreviousEntry] { -prevLogIndex } and { -prevLogTerm } describe the leader's own entry just before those that it sends.
-    [sendOwnEntries] The entries in a request are those that follow { -prevLogIndex } in the leader's log, without a gap.
+    [describePreviousEntry] { -prevLogIndex } and { -prevLogTerm } describe the entry in the leader's log that comes just before the entries being sent.
+    [sendOwnEntries] A request carries the entries that directly follow { -prevLogIndex } in the leader's log, without any gaps.
     [sendCommitIndex] In each AppendEntries, { -leaderCommit } is the leader's own { -commitIndex }.
-    [prevLogIndex] A follower whose log ends before { -prevLogIndex } refuses the request.
-    [prevLogTerm] A follower refuses the request if its entry at { -prevLogIndex } has another term than { -prevLogTerm }.
-    [heartbeatChecked] An AppendEntries without entries is checked against the log like any other.
-    [acceptMatchingEntries] If the term is current and the previous entry matches, a follower accepts the request and says so.
-    [appendOnlyNew] Entries that a follower already has are not added a second time.
-    [deleteConflicts] An entry must go if a new one has the same index and another term.
-    [appendNewEntries] After a follower accepts a request, each of its entries is in the log at the right index.
-    [truncateOnlyOnConflict] Entries go only if a new one has the same index and another term.
-    [newTailReplacesSuffix] When a conflicting entry goes, all entries after it go too.
+    [prevLogIndex] A follower rejects the request if its log ends before { -prevLogIndex }.
+    [prevLogTerm] A follower rejects the request if the term of its entry at { -prevLogIndex } differs from { -prevLogTerm }.
+    [heartbeatChecked] A follower checks an empty AppendEntries against its log, just as it checks one that carries entries.
+    [acceptMatchingEntries] If the term is current and the previous entry matches, a follower accepts the request and acknowledges it.
+    [appendOnlyNew] A follower doesn't append entries that are already in its log.
+    [deleteConflicts] A follower must delete an entry if a new entry has the same index but a different term.
+    [appendNewEntries] After a follower accepts a request, every entry in that request is in its log at the right index.
+    [truncateOnlyOnConflict] A follower deletes entries only if there is a conflict, which means that a new entry has the same index as an existing entry but a different term.
+    [newTailReplacesSuffix] When a follower deletes a conflicting entry, it also deletes all the entries after it.
     [commitUpToLeaderCommit] A follower never raises { -commitIndex } beyond what a leader has told it in { -leaderCommit }.
-    [commitUpToLastNew] A follower commits no further than the request reaches: { -prevLogIndex } plus the number of entries.
-    [commitNeverFalls] While a server runs, its { -commitIndex } can only go up.
-    [followLeaderCommit] A follower that accepts a request raises { -commitIndex } to { -leaderCommit }, as far as that request reaches.
-    [onlyLeaderAppends] A server that is not leader ignores commands; its log changes only through AppendEntries.
-    [leaderAppendOnly] A leader only adds to the end of its log, and leaves what is there untouched.
-    [appendCommand] A leader adds each client's command to its log once, with its current term.
-    [resetMatchIndex] A new leader knows nothing of the others' logs, so every { -matchIndex } starts at 0.
+    [commitUpToLastNew] A follower never raises { -commitIndex } beyond the end of the request, which is { -prevLogIndex } plus the number of entries.
+    [commitNeverFalls] While a server is running, its { -commitIndex } never decreases.
+    [followLeaderCommit] A follower that accepts a request raises { -commitIndex } to { -leaderCommit } or to the index where the request ends, whichever is lower.
+    [onlyLeaderAppends] A server that is not the leader ignores commands, so its log changes only through AppendEntries.
+    [leaderAppendOnly] A leader only appends to its log and never changes or deletes existing entries.
+    [appendCommand] A leader appends each client command to its log once, in an entry that has its current term.
+    [resetMatchIndex] A new leader doesn't know what is in the other servers' logs, so every { -matchIndex } starts at 0.
     [creditTheSender] A reply changes { -nextIndex } and { -matchIndex } only for the server that sent it.
-    [matchFromRequest] { -matchIndex } rises only as far as an accepted request reached: { -prevLogIndex } plus the number of entries.
+    [matchFromRequest] A leader raises { -matchIndex } only to the end of a request that the follower accepted, which is { -prevLogIndex } plus the number of entries.
     [dropStaleReplies] A reply counts only if it answers a request that the server made in its current term and role.
-    [nextIndexAtLeastOne] { -nextIndex } goes down after a refusal, but never below 1.
-    [backOffOnlyOnMismatch] A leader lowers { -nextIndex } only when a follower refuses because their logs don't match.
-    [commitAfterQuorum] A leader commits an entry only when it knows that a majority has it.
-    [commitOnlyCurrentTerm] A leader counts copies only for entries of its own term; older entries are committed along with those.
+    [nextIndexAtLeastOne] A leader lowers { -nextIndex } after a rejection, but never below 1.
+    [backOffOnlyOnMismatch] A leader lowers { -nextIndex } only when a follower rejects a request because their logs don't match.
+    [commitAfterQuorum] A leader commits an entry only when it knows that a majority of the servers have stored it.
+    [commitOnlyCurrentTerm] A leader commits an entry by counting its copies only if the entry is from its current term. Doing so also commits all earlier entries.
     [applyOnlyCommitted] An entry is applied only after { -commitIndex } has reached it.
-    [applyOnce] Between two starts, a server applies each entry only once.
-    [applyInOrder] Entries are applied in the order of the log, from index 1, and no command is skipped.
+    [applyOnce] A server applies each entry only once, unless it restarts.
+    [applyInOrder] A server applies entries in log order, starting at index 1, without skipping any command.
     [raiseMatchIndex] When a follower accepts entries, the leader raises its { -matchIndex } and { -nextIndex } for that follower.
     [retryAfterMismatch] When a follower's log doesn't match, the leader lowers { -nextIndex } and tries again from there.
-    [sendNewEntries] A leader sends each follower the entries from its { -nextIndex } on, until it has them all.
-    [commitOnMajority] Once a majority has an entry of the leader's term, the leader raises { -commitIndex } to it.
+    [sendNewEntries] A leader keeps sending each follower entries, starting at that follower's { -nextIndex }, until the follower has them all.
+    [commitOnMajority] Once a majority of the servers have an entry from the leader's current term, the leader raises { -commitIndex } to that entry's index.
     [applyCommitted] Every server applies all entries up to its { -commitIndex }.
-    [property] Raft's guarantees must hold at every moment, whatever crashes or gets lost.
+    [property] Raft's guarantees must hold at every moment, no matter which servers crash or which messages are lost.
     [handlerFails] A handler must finish without an error, even for a late, repeated or unexpected message.
-    [commitFallsByMin] A short request may lower { -commitIndex } through min(), but it is safer to keep the higher value.
-    [matchIndexFalls] Within a term, { -matchIndex } should only go up, even when an older reply arrives late.
-    [backOffOnOldRefusal] A refusal of a request from an earlier term says nothing about the log, so { -nextIndex } can stay.
-    [raiseNextIndex] When a follower accepts entries, its { -nextIndex } moves past them.
-    [heartbeatOnElection] A new leader sends every server a heartbeat at once.
-    [heartbeatInterval] Heartbeats follow each other sooner than the shortest election timeout.
-    [singleServer] A single server is its own majority, so it elects itself and commits without any reply.
-    [deadlock] No goroutine may wait for a lock for ever.
-    [endlessMessages] A server repeats a request at once only if the reply has changed what it sends.
-    [restoreSnapshot] A snapshot that is applied holds the state at its index.
-    [startResult] Start says whether the server leads, in which term, and at which index the command will be applied.
+    [commitFallsByMin] The min() in Figure 2 may lower { -commitIndex } when a request ends at a lower index, but it is safer to keep the higher value.
+    [matchIndexFalls] Within a term, { -matchIndex } should never decrease, even when an older reply arrives late.
+    [backOffOnOldRefusal] When a follower rejects a request from an earlier term, the rejection says nothing about its log, so { -nextIndex } doesn't have to change.
+    [raiseNextIndex] When a follower accepts entries, the leader moves that follower's { -nextIndex } past them.
+    [heartbeatOnElection] A new leader immediately sends a heartbeat to every other server.
+    [heartbeatInterval] The interval between heartbeats is shorter than the shortest election timeout.
+    [singleServer] A single server is a majority by itself, so it elects itself and commits entries without waiting for a reply.
+    [deadlock] No goroutine may wait forever for a lock.
+    [endlessMessages] A server retries a request immediately only if the reply has changed what it needs to send.
+    [restoreSnapshot] A snapshot that a server applies must hold the state at that snapshot's index.
+    [startResult] Start reports whether the server is the leader, what its current term is, and at which index the command will be applied.
     [saveSnapshot] The saved snapshot covers everything before the saved log.
     [sendOwnSnapshot] InstallSnapshot carries the state at its lastIncludedIndex.
-    [snapshotOnlyIfNewer] A snapshot replaces only an older one.
+    [snapshotOnlyIfNewer] A server replaces its snapshot only with a newer one.
     [snapshotKeepsSuffix] Entries that follow a snapshot's last entry are kept.
     [discardConflictingLog] A log that conflicts with a snapshot is discarded.
     [snapshotKeepsLastEntry] A server remembers the index and term of its snapshot's last entry.
@@ -632,10 +632,10 @@ verdict-rule = { $check ->
     [lowerCaseField] A field that is sent or saved begins with a capital letter.
     [slowElection] A leader is elected within a few seconds.
     [manyRpcs] An idle leader sends about ten heartbeats a second.
-    [noOpEntry] The lab's log holds only the commands of Start.
-    [slowBacktracking] A leader skips a whole term of conflicting entries at once.
+    [noOpEntry] In the lab, the log holds only commands that were passed to Start.
+    [slowBacktracking] A leader skips a whole term of conflicting entries in one step.
     [busyLoop] A loop that waits has to sleep or block.
-    [timeoutInRange] The election timeout lies between 50 and 5000 milliseconds.
-    [coverage] A stage passes only if its tests have brought the server into each situation that they need.
+    [timeoutInRange] The election timeout is between 50 and 5000 milliseconds.
+    [coverage] A stage passes only if its tests managed to put the server in every situation that they need to check.
    *[other] { $check }
 }
