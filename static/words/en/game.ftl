@@ -168,7 +168,7 @@ game-begin-linked = This bank doesn’t have all of Raft’s rules yet, and you 
 game-round = { $news ->
     [disk] Logs now survive a crash.
     [majority] A payment now needs a majority to be confirmed.
-    [longer] A server now denies its vote to a shorter log.
+    [longer] Candidates with shorter logs are now denied a vote.
     [newer] A voter now checks which log ends in the higher term.
    *[ties] If two logs end in the same term, the longer one now wins.
 }
@@ -200,9 +200,9 @@ game-logs-equal = { $empty ->
 }
 game-deposed = { $target } rejects the copy because { $actor }’s term is over.
 game-deposed-more = { $actor } becomes a follower, so it has to win a new election first.
-game-steps-down = { $server } hears about the higher term and becomes a follower.
+game-steps-down = { $server } learns about the higher term and becomes a follower.
 game-forgotten = { $target } gets nothing.
-game-forgotten-more = { $actor } won’t send again what { $target } had before its crash.
+game-forgotten-more = { $actor } won’t resend what { $target } had before it crashed.
 game-elected = { $retried ->
     [yes] { $actor } finds term { $missed } taken, moves on to term { $term }, and wins with { $target }’s vote.
    *[no] { $actor } wins term { $term } with its own vote and { $target }’s.
@@ -252,9 +252,9 @@ game-nudge-more = { $idea ->
     [copy] Another leader could copy a different payment over it.
     [any] Elect the server without it, and copy a different payment over it.
     [old] Let one leader keep a payment to itself while the other two confirm a different one.
-    [short] Confirm two payments, and give one server only the first.
+    [short] Confirm two payments, but give one server only the first.
     [figure] Give two leaders a payment each, and then elect the first leader again to confirm its payment.
-   *[raft] Confirm a payment, and let the server without it ask for a vote.
+   *[raft] Confirm a payment and let the server without it ask for a vote.
 }
 game-hint = Try this: { $next }.
 game-hint-more = { $aim ->
@@ -264,14 +264,14 @@ game-hint-more = { $aim ->
     [lacks] { $actor } is missing a confirmed payment, so as the leader it could overwrite it.
     [renew] { $actor } needs a new term before the others accept its copies.
     [elect] { $actor } has to lead before it can take or copy a payment.
-    [pay] That gives it a payment which no other server has.
+    [pay] That gives { $actor } a payment no other server has.
    *[copy] That evens out the logs for a fresh attack.
 }
 game-hint-undo = There’s a quicker attack if you take back your last move.
-game-hint-undo-more = Press Undo and try another.
+game-hint-undo-more = Press Undo and try another move.
 game-trap = The next five moves will set a trap.
 game-trap-more = Watch the terms of the two payments.
-game-trap-set = The trap is set, because S2 missed the confirmed payment, and its own payment is from a higher term.
+game-trap-set = The trap is set because S2 missed the confirmed payment and its own payment is from a higher term.
 game-trap-set-more = Now see whether S2 can win a vote.
 game-out-of-moves = An attack has at most { $most } moves.
 game-out-of-moves-more = Press Reset and try a shorter one.
@@ -297,7 +297,7 @@ game-fix = { $card ->
     [disk] The fix is to save the log to disk.
     [majority] The fix is to wait for a majority before confirming a payment.
     [newer] The fix is that a server denies its vote if the candidate’s last payment is from a lower term than its own last payment.
-    [ties] The fix is to deny a vote to the shorter log when both end in the same term.
+    [ties] The fix is to deny a vote to the shorter log when both logs end in the same term.
    *[fresh] The fix is to hold back the receipt for a payment from an earlier term, even if a majority has it.
 }
 game-again-attack = Here’s the attack again.

@@ -108,8 +108,8 @@ answer-not-yet = { $question ->
     [yes] so far in this run.
    *[no] recently.
 }
-answer-nobody-leads = No server is leader at the moment.
-answer-leads = { $leader } is the leader of term { $term }.
+answer-nobody-leads = No server is the leader at the moment.
+answer-leads = { $leader } is the leader for term { $term }.
 answer-down = { $retired ->
     [yes] { $server } has lost its disk and cannot return.
    *[no] { $server } is down.
@@ -130,10 +130,10 @@ answer-not-asked = { $whole ->
 answer-if-asked = If { $candidate } asked now, { $vote }.
 answer-cannot-ask = No vote is possible now: { $why }.
 
-answer-other-leads = { $server } is not the leader. { $leader } leads term { $term }.
-answer-newer-leader = { $server } does not know yet that { $leader } leads the newer term { $term }. As soon as it sees that term, it must step down (§5.1).
+answer-other-leads = { $server } is not the leader. { $leader } is the leader for term { $term }.
+answer-newer-leader = { $server } doesn't know yet that { $leader } is the leader for term { $term }, which is higher than its own. As soon as { $server } sees that term, it must step down (§5.1).
 answer-is-candidate = { $none ->
-    [yes] { $server } is a candidate in term { $term } and has no votes yet. It needs { $needed }.
+    [yes] { $server } is a candidate in term { $term } and doesn't have any votes yet. It needs { $needed }.
    *[no] { $server } is a candidate in term { $term } (votes so far: { $voters }). It needs { $needed }.
 }
 answer-needed = { $enough } of { $of } { $what ->
@@ -148,19 +148,19 @@ answer-needed = { $enough } of { $of } { $what ->
 }
 answer-needed-joint = { $enough } of { $of } new and { $enough_old } of { $of_old } old voters
 answer-elected = { $majority ->
-    [yes] { $server } was elected leader of term { $term } at { $at } with the { $votes ->
+    [yes] { $server } was elected leader for term { $term } at { $at } with the { $votes ->
         [one] vote
        *[other] votes
     } of { $voters }. It needed { $needed }.
-   *[no] { $server } became leader of term { $term } at { $at } with only the { $votes ->
+   *[no] { $server } became leader for term { $term } at { $at } with only the { $votes ->
         [one] vote
        *[other] votes
     } of { $voters }. Correct Raft requires { $needed }.
 }
-answer-elected-somehow = { $server } became leader of term { $term } at { $at }.
+answer-elected-somehow = { $server } became leader for term { $term } at { $at }.
 answer-not-elected = { $leads ->
     [yes] { $whole ->
-        [yes] { $server } was already leader when this run began.
+        [yes] { $server } was already the leader when this run began.
        *[no] { $server } was elected so long ago that the votes are no longer known.
     }
    *[no] { $whole ->
@@ -182,13 +182,13 @@ answer-winners = { $none ->
        *[no] { $servers } could each win an election now.
     }
 }
-answer-led-term = { $server } was leader in term { $term }.
+answer-led-term = { $server } was the leader for term { $term }.
 answer-no-leader-in-term = { $over ->
-    [yes] No server has won the election in term { $term }. Winning takes { $needed }.
-   *[no] No server has won the election in term { $term } yet. Winning takes { $needed }.
+    [yes] No server has won the election in term { $term }. To win, a candidate needs { $needed }.
+   *[no] No server has won the election in term { $term } yet. To win, a candidate needs { $needed }.
 }
-answer-every-vote = With the option unanimousStart, a candidate whose log is empty needs every vote.
-answer-timer-first = { $server } was the first to start an election for that term. In correct Raft, each server votes at most once per term, for the first candidate whose log is at least as up to date as its own.
+answer-every-vote = With the unanimousStart option, a candidate whose log is empty needs every vote.
+answer-timer-first = { $server } was the first to start an election for that term. In correct Raft, each server votes at most once per term, and its vote goes to the first candidate whose log is at least as up to date as its own.
 answer-rival = { $server } also started an election for term { $term } at { $at } (votes: { $voters }).
 answer-votes-of = Votes for { $candidate }: { $voters }.
 answer-empty-term = { $later ->
@@ -209,33 +209,33 @@ answer-timed-out = { $server } timed out at { $at }{ $why ->
    *[followed] , { $after } after it became a follower
 }.
 answer-timed-out-by-hand = { $server }'s election timeout was triggered manually at { $at }.
-answer-no-majority = In that time, the server did not win the election in term { $term }.
-answer-knew-no-leader = { $server } knew of no leader.
+answer-no-majority = The server didn't win the election for term { $term } in that time.
+answer-knew-no-leader = { $server } didn't know of any leader.
 answer-silence = { $why ->
     [down] { $leader } went down at { $at }, so no more heartbeats came.
     [paused] { $leader } was paused at { $at }, so no more heartbeats came.
-    [stepped-down] { $leader } stopped being leader at { $at }, so no more heartbeats came.
+    [stepped-down] { $leader } stopped being the leader at { $at }, so no more heartbeats came.
     [removed] { $leader } removed { $server } from the cluster at { $at }, so no more heartbeats came.
-    [cut] { $leader }'s messages did not get through, because the link to { $server } was cut. The last one was lost at { $at }.
+    [cut] { $leader }'s messages didn't get through because the link to { $server } was cut. The last message was lost at { $at }.
     [by-hand] A message from { $leader } was dropped manually at { $at }.
    *[lost] The network lost a message from { $leader } at { $at }.
 }
 answer-late-heartbeat = No heartbeat from { $leader } arrived in that time. The heartbeat interval is { $interval }.
 answer-no-timeout = { $whole ->
     [yes] { $server } has not started an election in this run.
-   *[no] { $server } has not recently started an election.
+   *[no] { $server } has not started an election recently.
 }
-answer-expires = Its election timer expires at { $at } unless something resets it first.
-answer-began-term = { $candidate } had begun term { $term } with an election at { $at }.
+answer-expires = Its election timer expires at { $at } unless something resets the timer first.
+answer-began-term = { $candidate } had begun term { $term } by starting an election at { $at }.
 answer-never-stepped-down = { $leads ->
-    [yes] { $server } is still leader.
+    [yes] { $server } is still the leader.
    *[no] { $whole ->
-        [yes] { $server } has not been leader in this run.
-       *[no] { $server } has not been leader recently.
+        [yes] { $server } has not been the leader in this run.
+       *[no] { $server } has not been the leader recently.
     }
 }
-answer-saw-higher-term = { $server } stepped down at { $at } because it saw term { $saw }. Its own term, { $own }, was lower.
-answer-two-leaders = Several servers consider themselves the leader, each in a different term. Raft allows that: only the one with the newest term can replicate new entries to a majority.
+answer-saw-higher-term = { $server } stepped down at { $at } because it saw term { $saw }, which was higher than its own term, { $own }.
+answer-two-leaders = Several servers consider themselves the leader, each in a different term. Raft allows this because only the leader with the highest term can replicate new entries to a majority.
 
 ## What a crash would leave
 
@@ -243,7 +243,7 @@ answer-survives = { $up ->
     [yes] If { $server } crashed now, it would come back
    *[no] If { $server } restarts, it will come back
 } in term { $term }, { $vote ->
-    [none] without a vote in that term
+    [none] with no vote cast in that term
    *[other] with its vote for { $vote }
 }, and { $last ->
     [0] with an empty log
@@ -251,8 +251,8 @@ answer-survives = { $up ->
 }.
 answer-loses-entries = { $on_disk ->
     [yes] { $one ->
-        [yes] It would lose entry { $from }, although that entry is on disk: a rule is off.
-       *[no] It would lose entries { $from }–{ $to }, even those that are on disk: a rule is off.
+        [yes] Because a rule is off, it would lose entry { $from }, even though that entry is on disk.
+       *[no] Because a rule is off, it would lose entries { $from }–{ $to }, even those that are on disk.
     }
    *[no] { $one ->
         [yes] It would lose entry { $from }, which is not on disk yet.
@@ -260,41 +260,41 @@ answer-loses-entries = { $on_disk ->
     }
 }
 answer-loses-term = { $on_disk ->
-    [yes] It would forget term { $term }, whether or not that term is on disk: a rule is off.
+    [yes] Because a rule is off, it would forget term { $term }, whether or not that term is on disk.
    *[no] It would forget term { $term }, which is not on disk yet.
 }
 answer-loses-vote = { $on_disk ->
-    [yes] It would forget its vote for { $candidate }, although that vote is on disk: a rule is off.
+    [yes] Because a rule is off, it would forget its vote for { $candidate }, even though that vote is on disk.
    *[no] It would forget its vote for { $candidate }, which is not on disk yet.
 }
 answer-volatile = { $leads ->
-    [yes] commitIndex (now { $commit }), nextIndex and matchIndex are only in memory. The server would start as a follower with commitIndex { $base }.
-   *[no] commitIndex (now { $commit }) is only in memory. It would start at { $base }, and the server would learn it again from a leader.
+    [yes] commitIndex (now { $commit }), nextIndex and matchIndex are only in memory, so the server would restart as a follower with commitIndex { $base }.
+   *[no] commitIndex (now { $commit }) is only in memory. The server would restart with commitIndex { $base } and find out from a leader which entries are committed.
 }
 
 ## Replication
 
 answer-nothing-rejected = { $whole ->
     [yes] { $server } has never rejected AppendEntries.
-   *[no] { $server } has not recently rejected AppendEntries.
+   *[no] { $server } has not rejected AppendEntries recently.
 }
 answer-leader-goes-back = The leader then lowers nextIndex and retries until the consistency check passes.
-answer-leader-stuck = A leader would normally lower nextIndex and try again. But { $server } has already acknowledged these entries, and { $leader } never goes back before matchIndex, so { $server } stays stuck until the next election.
+answer-leader-stuck = A leader would normally lower nextIndex and try again. However, { $server } has already acknowledged these entries, and { $leader } never resends entries up to matchIndex, so { $server } stays stuck until the next election.
 answer-nobody-sends = There is no leader to send anything to { $to }.
-answer-leader-itself = { $leader } is the leader and sends nothing to itself.
-answer-not-a-member = { $leader } sends nothing to { $to }, which is not in its configuration.
-answer-next-heartbeat = { $leader } sends { $to } a heartbeat next. nextIndex for { $to } is { $next }, and the leader's log { $last ->
+answer-leader-itself = { $leader } is the leader and doesn't send messages to itself.
+answer-not-a-member = { $leader } doesn't send anything to { $to } because { $to } isn't in { $leader }'s configuration.
+answer-next-heartbeat = Next, { $leader } sends { $to } a heartbeat because nextIndex for { $to } is { $next } and the leader's log { $last ->
     [0] is empty.
    *[other] ends at entry { $last }.
 }
-answer-next-entries = { $leader } sends { $to } { $one ->
+answer-next-entries = Next, { $leader } sends { $to } { $one ->
     [yes] entry { $next }
    *[no] entries { $next }–{ $upto }
-} next, because nextIndex for { $to } is { $next }. { $prev ->
+} because nextIndex for { $to } is { $next }. { $prev ->
     [0] prevLogIndex is 0, so the consistency check cannot fail.
    *[other] { $to } may accept the request only if its own entry { $prev } (prevLogIndex) is from term { $term } (prevLogTerm).
 }
-answer-next-snapshot = { $leader } sends { $to } its snapshot up to entry { $upto } next. nextIndex for { $to } is { $next }, but the leader's log now begins at entry { $first } (§7).
+answer-next-snapshot = Next, { $leader } sends { $to } its snapshot, which covers the log up to entry { $upto }. The snapshot is needed because nextIndex for { $to } is { $next }, but the leader's log now begins at entry { $first } (§7).
 answer-sends-at = The message is due to be sent by { $at }.
 # $server is such as "S2 (down)".
 answer-will-not-arrive = As things stand, no reply will come from { $server }.
@@ -306,21 +306,21 @@ answer-committed-before = { $whole ->
    *[no] Entry { $index } is committed, but the time of the commit is no longer known.
 }
 answer-does-not-know = { $up ->
-    [yes] { $server } does not know that yet: its commitIndex is { $commit }.
-   *[no] { $server } is down. Its commitIndex was only in memory.
+    [yes] { $server } doesn't know that yet because its commitIndex is only { $commit }.
+   *[no] { $server } is down, and its commitIndex was only in memory.
 }
 answer-other-committed = { $server ->
     [none] Entry { $index } from term { $own } is not committed.
    *[other] { $server }'s entry { $index } is from term { $own } and is not committed.
-} Another entry, from term { $term }, is committed at that index. In correct Raft, a leader will replace the uncommitted entry with it.
-answer-later-than-leader = { $server }'s entry { $index } is from term { $own }. { $leader } leads the earlier term { $term }, so the entry has to wait for another leader.
-answer-not-in-leaders-log = { $server }'s entry { $index } is from term { $own }. { $leader }, the leader of term { $term }, { $has ->
-    [yes] has a different entry at that index, from term { $other }. So { $leader } cannot commit { $server }'s entry, which will be deleted if { $server } accepts the leader's.
-   *[no] has no entry at that index, so it cannot commit this one. The entry will be deleted if { $server } accepts a conflicting entry at or before that index.
+} A different entry, from term { $term }, is committed at that index. In correct Raft, a leader will replace the uncommitted entry with the committed one.
+answer-later-than-leader = { $server }'s entry { $index } is from term { $own }, but { $leader } is the leader for term { $term }, which is lower. The entry therefore has to wait for another leader.
+answer-not-in-leaders-log = { $server }'s entry { $index } is from term { $own }. { $leader }, the leader for term { $term }, { $has ->
+    [yes] has a different entry at that index, from term { $other }. This means that { $leader } cannot commit { $server }'s entry, and { $server } will delete that entry if it accepts the leader's entry.
+   *[no] doesn't have an entry at that index, so it cannot commit { $server }'s entry. { $server } will delete the entry if it accepts a conflicting entry at or before that index.
 }
 answer-too-few-copies = The entry is stored only on { $copies }, and committing it takes { $needed }.
-answer-left-over = Heartbeats alone do not delete it (§5.3). { $never ->
-    [yes] It can never be committed, because entry { $index }, from the later term { $term }, is committed before it.
+answer-left-over = Heartbeats alone do not delete the entry (§5.3). { $never ->
+    [yes] It can never be committed because it would have to follow committed entry { $index }, which is from a higher term (term { $term }).
    *[no] It can be committed only if a server that has it is elected first.
 }
 answer-nothing-erased = { $server ->
@@ -333,30 +333,30 @@ answer-nothing-erased = { $server ->
        *[no] { $server }'s log has not recently lost an entry at index { $index }.
     }
 }
-answer-overwritten = { $server } deleted its entry { $index } at { $at }, because { $leader }'s AppendEntries had a different entry at that index, from term { $term }.
+answer-overwritten = { $server } deleted its entry { $index } at { $at } because { $leader }'s AppendEntries carried a different entry at that index, from term { $term }.
 answer-entry-was = { $op ->
-    [none] { $creator } had created the lost entry in term { $term }, at { $at }.
-   *[other] The lost entry held { $op }. { $creator } had created it in term { $term }, at { $at }.
+    [none] { $creator } had created the lost entry in term { $term } at { $at }.
+   *[other] The lost entry held { $op }. { $creator } had created the entry in term { $term } at { $at }.
 } { $alone ->
     [yes] No other server had stored it.
    *[no] It had reached { $copies }.
 }
 answer-entry-had = The lost entry was from term { $term }.
 answer-honest-loss = { $lost ->
-    [yes] It has not been committed, and Raft protects only committed entries. If the client retries, the command gets a new entry.
-   *[no] It is committed. In correct Raft, every future leader has it, even if a server loses its copy.
+    [yes] The entry has not been committed, and Raft protects only committed entries. If the client retries, the command gets a new entry.
+   *[no] The entry is committed. In correct Raft, every future leader will have it, even if one server loses its copy.
 }
 
-answer-no-entry = There is no such log entry at index { $index } now.
+answer-no-entry = There is no such log entry at index { $index } at the moment.
 answer-safe = No. Entry { $index } is committed, so every server that can win an election has it, and leaders never delete entries from their own logs (§5.4).
 answer-will-be-lost = Yes.
 answer-can-be-lost = { $committed ->
-    [yes] Yes. Entry { $index } is committed, but { $causes }, and { $winner }, which lacks the entry, can still overwrite it as leader.
-   *[no] Yes. Entry { $index } is not committed, and { $winner }, which lacks the entry, can still overwrite it as leader.
-} A search has just found a run that shows this.
+    [yes] Yes. Entry { $index } is committed, but { $causes }. { $winner } doesn't have the entry and can still overwrite it as the leader.
+   *[no] Yes. Entry { $index } is not committed. { $winner } doesn't have the entry and can still overwrite it as the leader.
+} A search has just found a run in which this happens.
 answer-undecided = { $committed ->
-    [yes] Entry { $index } is committed, but { $causes }, so nothing is certain. A search found no run that loses the entry.
-   *[no] Entry { $index } is not committed, so it is not known to be safe. But a search from here found no run that loses it.
+    [yes] Entry { $index } is committed, but { $causes }, so nothing is certain. However, a search didn't find any run that loses the entry.
+   *[no] Entry { $index } is not committed, so it is not known to be safe. However, a search from this state didn't find any run that loses the entry.
 }
 answer-cause-rules = { $count ->
     [one] the rule { $rules } is off
@@ -382,7 +382,7 @@ answer-client-waits = { $client } sent { $op } at { $at }. { $asked ->
 answer-client-knows = { $outcome ->
     [done] After { $after }, { $client } learned that { $op } was carried out. The reply was { $output }.
     [failed] After { $after }, { $client } learned that { $op } was not carried out and never will be.
-   *[unknown] { $client } gave up after { $after } and does not know whether { $op } was carried out: a server may have accepted an attempt that went unanswered.
+   *[unknown] { $client } gave up after { $after } and doesn't know whether { $op } was carried out, because a server may have accepted an attempt that went unanswered.
 }
 answer-command-in-log = { $committed ->
     [yes] The command is entry { $index } on { $servers }, and it is committed.
@@ -393,21 +393,21 @@ answer-command-nowhere = No log contains the command at the moment.
 ## Progress
 
 answer-manual = In manual mode, time stands still and nothing happens by itself.
-answer-progress = Yes. { $leader } leads term { $term } and can count on a majority ({ $reached }), so new entries can be committed.
-answer-leader-paused = Not at the moment: { $leader } leads term { $term }, but it is paused.
-answer-no-quorum = Not at the moment. { $leader } leads term { $term } and needs { $needed } to commit an entry, but it gets no replies from { $missing }.
-answer-leader-outdated = Not at the moment. { $leader } still leads term { $term }, but { $later } { $one ->
+answer-progress = Yes. { $leader } is the leader for term { $term } and can count on a majority ({ $reached }), so new entries can be committed.
+answer-leader-paused = Not at the moment. { $leader } is the leader for term { $term }, but it is paused.
+answer-no-quorum = Not at the moment. { $leader } is the leader for term { $term } and needs { $needed } to commit an entry, but it isn't getting replies from { $missing }.
+answer-leader-outdated = Not at the moment. { $leader } is still the leader for term { $term }, but { $later } { $one ->
     [yes] is
    *[no] are
-} in a later term, and { $leader } has no majority without { $one ->
+} in a higher term, and { $leader } doesn't have a majority without { $one ->
     [yes] that server
    *[no] them
-}. In correct Raft, a server rejects requests from an earlier term.
+}. In correct Raft, a server rejects requests from a lower term.
 answer-no-leader-yet = Not at the moment, because there is no leader. { $one ->
     [yes] Only { $servers } could win an election now.
    *[no] { $servers } could each win an election now.
 }
-answer-next-election = Among the servers that could win, the next election timer expires on { $server } at { $at }.
+answer-next-election = Of the servers that could win, { $server } is due to time out first, at { $at }.
 answer-nobody-can-win = { $all ->
     [yes] No. There is no leader, and no server could win an election now.
    *[no] No. There is no leader, and with { $active } of { $of } servers running, none could win an election now.
@@ -419,7 +419,7 @@ answer-terms-without-leader = { $one ->
 
 ## Messages
 
-answer-not-on-its-way = This message is not in flight now. Go to a moment when it is, and ask again.
+answer-not-on-its-way = This message is not in flight now. Go to a moment when it is in flight and ask again.
 answer-cannot-try = That is not possible: { $why }.
 # Names of the two runs that are compared.
 answer-run-usual = the original run
@@ -429,7 +429,7 @@ answer-run-other = { $fate ->
    *[first] the run with this message first
 }
 answer-what-if = { $count ->
-    [0] { $after } later, nothing would be different: servers, logs and clients would be in the same state.
+    [0] { $after } later, nothing would be different. The servers, logs and clients would be in the same state.
     [one] { $after } later, one thing would be different.
    *[other] { $after } later, { $count } things would be different.
 }
@@ -437,26 +437,26 @@ answer-what-if = { $count ->
 ## Events
 
 answer-event-forgotten = That event is no longer in memory.
-answer-waits-for-disk = The server only tells others about this change after it has been saved to its disk.
+answer-waits-for-disk = The server doesn't tell others about this change until the change has been saved to its disk.
 answer-because = The reason: { $reason }.
 
 ## Figure 2 of the paper, in our words
 
 figure2-line = Figure 2, { $line ->
     [persistent] State: currentTerm, votedFor and the log are on disk before a server replies
-    [appendTerm] AppendEntries, step 1: requests from older terms are rejected
+    [appendTerm] AppendEntries, step 1: requests from lower terms are rejected
     [appendCheck] AppendEntries, step 2: the log must have an entry at prevLogIndex whose term is prevLogTerm
-    [appendConflict] AppendEntries, step 3: an entry that conflicts with a new one is deleted, with all that follow it
+    [appendConflict] AppendEntries, step 3: an entry that conflicts with a new one is deleted, along with all the entries that follow it
     [appendCommit] AppendEntries, step 5: commitIndex follows leaderCommit, but not past the last new entry
-    [voteTerm] RequestVote, step 1: requests from older terms are denied
-    [voteGrant] RequestVote, step 2: one vote per term, and only for a candidate whose log is at least as up to date
+    [voteTerm] RequestVote, step 1: requests from lower terms are denied
+    [voteGrant] RequestVote, step 2: a server grants one vote per term, and only to a candidate whose log is at least as up to date as its own
     [higherTerm] All Servers: a server that sees a higher term adopts it and becomes a follower
     [followerTimeout] Followers: after an election timeout without hearing from a leader or granting a vote, a server becomes a candidate
-    [candidateWins] Candidates: a candidate with the votes of a majority becomes leader
+    [candidateWins] Candidates: a candidate with votes from a majority becomes the leader
     [candidateStepsBack] Candidates: a candidate that hears from the new leader becomes a follower
     [candidateTimeout] Candidates: a candidate that does not win within an election timeout starts a new election
-    [leaderSends] Leaders: a leader sends each follower the entries from nextIndex on
-   *[leaderCommits] Leaders: an entry of the current term is committed once a majority has stored it
+    [leaderSends] Leaders: a leader sends each follower the entries from nextIndex onwards
+   *[leaderCommits] Leaders: an entry from the current term is committed once a majority has stored it
 }
 
 ## The page: lists of questions, and an answer
@@ -514,7 +514,7 @@ palette-kind = { $kind ->
 }
 palette-step = Step { $step } of “{ $title }”
 palette-loading = Loading the lessons…
-palette-incomplete = Some lessons could not be loaded and were not searched. Open the search again to retry.
+palette-incomplete = Some lessons could not be loaded, so they were not searched. Open the search again to retry.
 # Such as “Crash S2”.
 palette-act-on = { $act } { $server }
 palette-why-not = Not possible now: { $why }

@@ -9,7 +9,7 @@ view-name = { $view ->
 }
 view-about = { $view ->
     [messages] Show who sent what to whom, as a space-time diagram
-    [clients] Show what the clients asked, and whether one order explains their answers
+    [clients] Show what the clients requested and whether one order explains their answers
     [inside] Show a server's memory and disk
    *[logs] Show each server's entries and values
 }
@@ -24,11 +24,11 @@ view-heartbeats = { $shown ->
 }
 view-messages-hint = { $empty ->
     [yes] Messages appear here as they are sent.
-   *[no] Select an arrow to see its causes and effects, or the name of an entry to follow it.
+   *[no] Select an arrow to see its causes and effects, or an entry's name to follow that entry.
 }
 view-messages-keys = Messages over time. The arrow keys move between them, and Enter highlights causes and effects.
-view-follows-entry = Highlighted: the way of entry { $index } of term { $term }.
-view-cone = { $event }. What is faded can be neither a cause nor an effect of this.
+view-follows-entry = The path of entry { $index } from term { $term } is highlighted.
+view-cone = { $event }. Anything that is faded can't be a cause or an effect of this event.
 chart-verb = { $what ->
     [redirects] redirects
     [noLeader] knows no leader
@@ -80,14 +80,14 @@ chart-arrow = { $kind } from { $from } to { $to } { $fate ->
 
 view-dots = takes effect
 view-no-requests = No client has sent a request yet.
-view-clients-keys = Requests over time. The arrow keys move between them, and Enter shows the order for the key of one.
+view-clients-keys = Requests over time. The arrow keys move between them, and Enter shows the order for the selected request's key.
 view-register = the value
 view-order = { $verdict ->
     [unanswered] No recent request for { $key } has an answer.
     [latest] One order explains the latest answers for { $key }.
     [none] No order explains all answers for { $key }: a single server could not have given them.
     [tooHard] Too many requests for { $key } overlap, so the search for an order gave up.
-    [incomplete] No order is shown for { $key }, since its earlier writes are not known here.
+    [incomplete] No order is shown for { $key } because its earlier writes are not known here.
    *[all] One order explains all answers for { $key }.
 }
 view-other-keys = { $verdict } Select a request to check its key.
@@ -129,10 +129,10 @@ inside-unsaved = { $writing ->
     [yes] writing { $value }
    *[no] not saved: { $value }
 }
-inside-held = “{ $kind }” for { $to } is held back until the disk has finished.
+inside-held = “{ $kind }” for { $to } is held back until the disk has finished writing.
 inside-read = { $waits ->
     [leader] waits until this server has applied the leader's readIndex
-    [commit] waits until an entry of this term is committed
+    [commit] waits until an entry from this term is committed
     [majority] readIndex { $index }; waits for a majority to confirm the leader
    *[apply] readIndex { $index }; waits until that entry is applied
 }
@@ -143,8 +143,8 @@ inside-clock-rate = { $slow ->
    *[no] { $percent }% fast
 }
 inside-unknown = { $retired ->
-    [yes] { $server } has lost its disk, and has no state.
-   *[no] { $server }'s votedFor, log and commitIndex are unknown: its code does not report them.
+    [yes] { $server } has lost its disk, so it has no state.
+   *[no] { $server }'s votedFor, log and commitIndex are unknown because its code doesn't report them.
 }
 
 ## Logs
@@ -232,17 +232,17 @@ proof-own-log = { $server } itself is the candidate.
 proof-granted = { $server } voted for { $candidate }, which had it too.
 proof-refused = { $lacks ->
     [yes] { $server } denied { $candidate }, which lacked it.
-   *[no] { $server } compared logs, and denied { $candidate }.
+   *[no] { $server } compared logs and denied { $candidate } its vote.
 }
 proof-no-election = No election has followed the commit of { $entry }.
 proof-outcome = { $outcome ->
     [with] { $candidate } was elected with { $entry } in its log.
     [without] { $candidate } was elected without { $entry }.
     [won] { $candidate } was elected.
-    [lacking] { $candidate } lacked { $entry }, and has not been elected.
+    [lacking] { $candidate } didn't have { $entry } and has not been elected.
    *[open] { $candidate } has not been elected.
 }
-proof-spoken-commit = In term { $term }, { $leader } counted { $servers }, and committed { $entry }.
+proof-spoken-commit = In term { $term }, { $leader } counted { $servers } and committed { $entry }.
 proof-spoken-election = In term { $term }, { $servers } took part in the election that { $candidate } started.
 
 
@@ -256,10 +256,10 @@ summary-sheet-title = { $part ->
 # A slash begins the next rule.
 summary-sheet-rules = { $part ->
     [elect] Each election begins a new term. / A server votes once per term. / Random timeouts make ties rare.
-    [copy] A follower accepts an entry only if the entry before it matches. / The leader's entries replace conflicting ones. / A leader commits an entry of its current term once a majority has stored it. Earlier entries are committed with it. / Servers apply committed entries in order.
-   *[keep] A server saves its term, vote and log before it replies. / It rejects requests from an older term. / It denies a candidate whose log is behind. The later last term wins, and length breaks ties.
+    [copy] A follower accepts an entry only if the entry before it matches. / The leader's entries replace conflicting ones. / A leader commits an entry from its current term once a majority has stored it. Earlier entries are committed with it. / Servers apply committed entries in order.
+   *[keep] A server saves its term, vote and log before it replies. / It rejects requests from a lower term. / It denies its vote to a less up-to-date log. The higher last term wins, and length breaks ties.
 }
-summary-sheet-roles = A follower that times out becomes a candidate. With a majority of the votes, it becomes leader. A higher term makes any server a follower.
+summary-sheet-roles = A follower that times out becomes a candidate. With a majority of the votes, it becomes the leader. Any server that sees a higher term becomes a follower.
 summary-sheet-logs = The leader S1 has three entries, S2 has two, and S3 has one. The first two entries are committed.
 summary-sheet-committed = committed
 summary-sheet-reference = The reference: all rules, the proof, and common questions
