@@ -6,7 +6,7 @@ panel-cancel = Cancel
 panel-close-note = Close this note
 panel-copy = Copy
 panel-copied = Copied.
-panel-copy-blocked = The browser blocked copying. The text is selected: press Ctrl+C or ⌘C.
+panel-copy-blocked = The browser blocked copying. The text is selected, so you can press Ctrl+C or ⌘C to copy it.
 panel-start = Start
 panel-stop-it = Stop
 panel-try-again = Try again
@@ -40,8 +40,8 @@ panel-enter-preset = the presets are { $all }
 panel-servers-range = a cluster has 1 to 9 servers
 panel-stages-range = enter one of the stages 1 to 7, or a range such as 1-3
 panel-misspelt-parameter = did you mean ‘{ $near }’?
-panel-not-for-experiments = an experiment does not take it
-panel-only-for-experiments = only an experiment takes it
+panel-not-for-experiments = it doesn't apply to experiments
+panel-only-for-experiments = it applies only to experiments
 # A notice about the page's address.
 panel-address-trouble = ‘{ $name }={ $value }’ in the address was ignored ({ $why }).
 panel-unchanged = ‘{ $field }’ was not changed: { $why }.
@@ -50,7 +50,7 @@ panel-unchanged = ‘{ $field }’ was not changed: { $why }.
 
 panel-presets = Behave like
 panel-preset-custom = Your own settings
-panel-preset-custom-about = These settings match no preset. Choose one to take the timings and extensions of the paper or of a real system
+panel-preset-custom-about = Your settings don't match any preset. Choose a preset to use the timings and extensions of the paper or of a real system
 panel-preset = { $name ->
     [paper] The paper
     [raftscope] RaftScope
@@ -68,19 +68,19 @@ panel-preset = { $name ->
    *[everything] Everything on
 }
 panel-preset-hint = { $name ->
-    [paper] Plain Figure 2 with election timeouts of 150–300 ms (§9.3)
-    [raftscope] Plain Figure 2 with election timeouts of 100–200 ms
-    [figure2] Figure 2 and nothing else, with one entry per message; only for new runs
-    [etcd] Timings and extensions as in etcd 3.5. Not reproduced: a slow disk can delay the leader's heartbeats, and a paused server does not time out
-    [etcd-3-4] Timings and extensions as in etcd 3.4, where PreVote is off. Not reproduced: a slow disk can delay the leader's heartbeats, and a paused server does not time out
-    [hashicorp] Timings and extensions as in hashicorp/raft 1.7. Not reproduced: leaders step down after only 0.5 s without a majority
-    [raft-rs] Defaults of raft-rs 0.7 with ticks of 100 ms. Programs choose their own ticks, and TiKV also turns on PreVote and CheckQuorum
-    [ovsdb] Timings and extensions as in OVSDB 3.1, where servers usually deny votes silently. Not reproduced: a server that has voted for another candidate does reply
-    [nats] Timings and extensions as in NATS 2.15. Not reproduced: the vote of a server with an empty log counts only if all servers vote, even in later elections
-    [libraft] Timings and extensions as in Canonical's libraft 0.15. Not reproduced: a single voter leads without an election
-    [pysyncobj] Timings and extensions as in PySyncObj 0.3.17. Not reproduced: leaders step down after 30 s without a majority
-    [openraft] Timings and extensions as in openraft 0.9. Not reproduced: one term can have several leaders, ordered by their IDs
-    [little_raft] Timings of little_raft's own tests. Not reproduced: little_raft 0.2 forgets terms and votes in a crash
+    [paper] Raft as in Figure 2, with election timeouts of 150–300 ms (§9.3)
+    [raftscope] Raft as in Figure 2, with election timeouts of 100–200 ms
+    [figure2] Figure 2 and nothing else, with one entry per message. You can choose this only for a new run
+    [etcd] The timings and extensions of etcd 3.5. In etcd, but not here, a slow disk can delay the leader's heartbeats and a paused server doesn't time out
+    [etcd-3-4] The timings and extensions of etcd 3.4, where PreVote is off. In etcd, but not here, a slow disk can delay the leader's heartbeats and a paused server doesn't time out
+    [hashicorp] The timings and extensions of hashicorp/raft 1.7. In that library, but not here, a leader steps down after only 0.5 s without a majority
+    [raft-rs] The defaults of raft-rs 0.7, with ticks of 100 ms. Real programs choose their own tick length, and TiKV also turns on PreVote and CheckQuorum
+    [ovsdb] The timings and extensions of OVSDB 3.1, where servers usually deny votes silently. In OVSDB, but not here, a server does reply if it has voted for another candidate
+    [nats] The timings and extensions of NATS 2.15. In NATS, but not here, a vote from a server with an empty log counts only if all servers vote, even in later elections
+    [libraft] The timings and extensions of Canonical's libraft 0.15. In libraft, but not here, a server that is the only voter becomes the leader without an election
+    [pysyncobj] The timings and extensions of PySyncObj 0.3.17. In PySyncObj, but not here, a leader steps down after 30 s without a majority
+    [openraft] The timings and extensions of openraft 0.9. In openraft, but not here, one term can have several leaders, which are ordered by their IDs
+    [little_raft] The timings that little_raft uses in its own tests. In little_raft 0.2, but not here, a server forgets its term and its vote when it crashes
    *[everything] Most extensions from the dissertation
 }
 panel-group = { $name ->
@@ -115,10 +115,10 @@ panel-manual = Deliver messages manually
 panel-random-faults = Random faults
 panel-random-faults-now = { $level ->
     [calm] Choosing a level sets the loss and delay above and adds recurring faults.
-    [swell] Messages are late, a few are lost, and a link fails now and then.
-    [storm] Messages are late, lost and duplicated. Servers crash and pause, and the network splits.
+    [swell] Messages are delayed, a few are lost, and a link fails now and then.
+    [storm] Messages are delayed, lost and duplicated. Servers crash and pause, and the network splits.
     [nightmare] One message in seven is lost. Leaders crash, servers pause, disks stall, and the network splits.
-   *[custom] You have your own settings for the network or the disks. Choosing a level replaces them.
+   *[custom] You have changed the network or disk settings yourself. Choosing a level replaces your changes.
 }
 panel-schedules-running = { $count ->
     [0] none
@@ -163,38 +163,38 @@ option-label = { $name ->
 }
 # What each option does, in a sentence or two.
 option-about = { $name ->
-    [election] A server that does not hear from a leader for this long starts an election. Each timeout is drawn at random from this range.
+    [election] A server starts an election if it doesn't hear from a leader for this long. Each timeout is chosen at random from this range.
     [heartbeat] How often an idle leader sends heartbeats.
-    [noop] A new leader appends an empty entry in its term, so that it can commit earlier entries without waiting for a client's command.
+    [noop] A new leader appends an empty entry in its own term so that it can commit earlier entries without waiting for a client's command.
     [preVote] Before a server increments its term, it asks the others whether it could win an election.
-    [checkQuorum] A leader that does not hear from a majority for an election timeout steps down.
-    [stickiness] A server that hears from a leader ignores vote requests, so a removed server cannot depose the leader.
-    [standAfterLoss] A leader that steps down because of CheckQuorum starts an election at once, as in OVSDB.
+    [checkQuorum] A leader steps down if it doesn't hear from a majority within an election timeout.
+    [stickiness] A server ignores vote requests while it is hearing from a leader, so a removed server can't force that leader to step down.
+    [standAfterLoss] A leader that steps down because of CheckQuorum immediately starts an election, as in OVSDB.
     [silentRefusal] A server that denies its vote does not reply, as in PySyncObj and usually in OVSDB.
-    [backtracking] How a leader finds where a follower's log matches its own: going back one entry at a time, or with hints from the follower.
-    [maxEntries] The maximum number of entries in one AppendEntries.
-    [window] How many entries (not messages) may be in flight to a follower. 0: no pipelining, as in Figure 2.
-    [writeBeforeSend] A leader writes entries to its own disk before it sends them, not at the same time.
-    [paper] Restricts the run to Figure 2, with one entry per AppendEntries. This must be chosen before the run starts.
-    [catchUpRounds] New servers have at most this many rounds to catch up before they get a vote. 0: they vote at once.
+    [backtracking] How a leader finds the point up to which a follower's log matches its own. The leader can go back one entry at a time or use hints from the follower.
+    [maxEntries] The maximum number of entries in one AppendEntries request.
+    [window] How many entries (not messages) may be in flight to a follower. Use 0 to turn pipelining off, as in Figure 2.
+    [writeBeforeSend] A leader writes entries to its own disk before it sends them, instead of doing both at the same time.
+    [paper] Restricts the run to Figure 2, with one entry per AppendEntries request. You have to choose this option before the run starts.
+    [catchUpRounds] A new server has at most this many rounds to catch up before it becomes a voter. With 0, it becomes a voter immediately.
     [handOverOnRemoval] A leader that has been removed transfers leadership before it steps down, so the cluster does not have to wait for an election timeout.
-    [snapshotEvery] Take a snapshot after this many applied entries (§7 counts bytes). 0: only on request.
-    [snapshotChunk] The maximum number of snapshot bytes in one message. 0: the whole snapshot.
-    [reads] How a read is served, unless the request names a mode.
-    [lease] Once a majority has replied, a leader may answer reads on its own for some time. Needs stickiness.
-    [drift] The clock drift that leases allow for. Leases are shortened accordingly.
-    [sessions] Clients open sessions, so that a command that is sent twice is applied only once.
-    [sessionLife] A session expires after this many log entries without a command from its client. 0: never.
-    [clientTimeout] A client that gets no reply for this long tries another server.
-    [clientAttempts] After about this many timeouts a client gives up. If any attempt got no reply, the outcome of the request is unknown.
-    [workloadEvery] How often client C2 writes while no workload is set. 0: never.
-    [latency] How long a message takes to arrive, one way. If delays differ, messages can overtake each other.
-    [shape] How latencies are distributed over their range. With a long tail, most are short and a few are long, as in real networks.
-    [loss] The share of messages that are lost. Raft must stay safe however many are.
-    [duplicate] The share of messages that arrive twice. Raft must stay safe when they do.
-    [fsync] How long a write takes to reach the disk. Replies wait for it.
-    [unanimousStart] A candidate whose log is empty needs every vote, as in NATS.
-    [bootstrap] The entries of term 1 that every log of a new run begins with: none, one configuration (as in hashicorp/raft), or one for each member (as in etcd).
+    [snapshotEvery] A server takes a snapshot each time it has applied this many entries (§7 counts bytes instead). With 0, it takes snapshots only on request.
+    [snapshotChunk] The maximum number of snapshot bytes in one message. With 0, the whole snapshot is sent in a single message.
+    [reads] How a read is served if the request doesn't specify a mode.
+    [lease] Once a leader has received replies from a majority, it may answer reads on its own for a limited time. This option requires stickiness.
+    [drift] How much clock drift a lease has to tolerate. The more drift you assume, the shorter each lease is.
+    [sessions] Clients open sessions so that a command is applied only once, even if it is sent twice.
+    [sessionLife] A session expires after this many log entries without a command from its client. With 0, sessions never expire.
+    [clientTimeout] A client tries another server if it doesn't get a reply within this time.
+    [clientAttempts] A client gives up after about this many timeouts. If any attempt went unanswered, the outcome of the request is unknown.
+    [workloadEvery] How often client C2 writes when no workload is set. Use 0 to turn these writes off.
+    [latency] How long a message takes to travel in one direction. If delays vary, messages can overtake each other.
+    [shape] How message delays are distributed over their range. With a long tail, most delays are short and a few are long, as in real networks.
+    [loss] The percentage of messages that are lost. Raft must stay safe no matter how many messages are lost.
+    [duplicate] The percentage of messages that arrive twice. Raft must stay safe even when messages are duplicated.
+    [fsync] How long a write takes to reach the disk. A reply that depends on a write has to wait until the write has finished.
+    [unanimousStart] A candidate whose log is empty needs a vote from every server, as in NATS.
+    [bootstrap] In a new run, every log can begin with entries from term 1. Choose between no entries, one configuration entry (as in hashicorp/raft) and one entry for each member (as in etcd).
    *[other] ?
 }
 # The values of options that are chosen from a list.
@@ -260,7 +260,7 @@ panel-links-apply = Apply
 ## Workload
 
 panel-load = Workload
-panel-load-note = Up to { $most } more clients, starting with C2, send requests continuously. The seed determines what they request.
+panel-load-note = Up to { $most } more clients, starting with C2, send requests continuously. The random seed determines which requests they send.
 panel-load-field = { $name ->
     [clients] Clients, 1 to 5
     [every] Interval per client, ms
@@ -274,9 +274,9 @@ panel-load-reads = Read mode
 ## Setup of a new run
 
 panel-setup-servers = Servers
-panel-setup-servers-about = The size of the cluster. To add or remove a server while it runs, open ‘Members’.
+panel-setup-servers-about = The number of servers in the cluster. To add or remove a server while the cluster is running, open ‘Members’.
 panel-setup-seed = Random seed
-panel-setup-seed-about = The seed decides every timeout and delay. The same seed and the same actions give the same run.
+panel-setup-seed-about = The seed determines every timeout and delay, so the same seed and the same actions always produce the same run.
 panel-setup-applied = Your changes apply from now on.
 panel-setup-waiting = These changes need a new run: { $settings }.
 panel-setup-start = Start a new run with these settings
@@ -303,8 +303,8 @@ panel-figure = Figure { $figure }
 panel-source = Figure { $figure }, { $sections }
 panel-holds = ✓ Holds in this run so far.
 panel-undecided = { $replies ->
-    [one] Undecided: one reply to a client allowed too many orders of operations to check in time.
-   *[other] Undecided: { $replies } replies to clients allowed too many orders of operations to check in time.
+    [one] Undecided: for one reply to a client, there were too many possible orders of operations to check in time.
+   *[other] Undecided: for { $replies } replies to clients, there were too many possible orders of operations to check in time.
 }
 panel-stop = Pause when a property is violated
 panel-violated = Violated: { $property }
@@ -320,7 +320,7 @@ panel-offers = What you can do
 panel-continue = Continue
 panel-continue-hint = Continue this run; it pauses again only if another property is violated
 panel-replay = Replay the last steps
-panel-replay-hint = Go back to the last steps of the servers involved and step through them
+panel-replay-hint = Go back and step through the last few events on the servers that were involved
 panel-shrink = Find a shorter example
 panel-shrink-hint = Search for a shorter run that violates the same property; this run is kept until you replace it
 panel-repair = { $only ->
@@ -328,8 +328,8 @@ panel-repair = { $only ->
    *[no] Turn on { $rule } and replay
 }
 panel-repair-all = Turn on all rules and replay
-panel-repair-hint = Replay this run with that change, up to the first step that is no longer allowed
-panel-no-rule-off = All rules were on in this run. Something outside Raft's assumptions, such as a lying disk or an impossible initial state, violated the property.
+panel-repair-hint = Replay this run with that change until it reaches a step that is no longer allowed
+panel-no-rule-off = All rules were on in this run. The property was violated by something outside Raft's assumptions, such as a lying disk or an impossible initial state.
 panel-shrink-panel = Search for a shorter example
 panel-shrinking = Looking for a shorter example: this run has { $actions } { $actions ->
     [one] action
@@ -365,7 +365,7 @@ panel-shrunk-leave = Keep this run
 panel-recording = Recording
 panel-recording-step = step { $step } of { $steps }
 panel-recording-close = { $is_example ->
-    [yes] Close the example, and return to your own run
+    [yes] Close the example and return to your own run
    *[no] Close the recording and keep the run where it is
 }
 panel-earlier = { $branch ->
@@ -373,8 +373,8 @@ panel-earlier = { $branch ->
    *[no] Back to previous run
 }
 panel-earlier-hint = { $branch ->
-    [yes] Go back to the branch ‘{ $name }’ of this run; the current branch stays under Runs, Branches
-   *[no] Go back to the previous run ({ $name }); this one stays in the Runs list
+    [yes] Go back to this run's branch ‘{ $name }’; you can still find the current branch under Runs, Branches
+   *[no] Go back to the previous run ({ $name }); the current run stays in the Runs list
 }
 
 ## Rules
@@ -448,7 +448,7 @@ panel-rules-off = { $count ->
    *[other] ⚠ { $count } rules are off · Turn on
 }
 panel-rules-off-hint = Turn on all rules again; currently off: { $rules }
-panel-rule-needs-faults = Your run may never need this rule. ‘{ panel-show-me }’ opens a run that does, and ‘{ panel-hunt-start }’ under ‘Search’ tries random faults on yours.
+panel-rule-needs-faults = Your run may never need this rule. Press ‘{ panel-show-me }’ to open a run that does need it, or press ‘{ panel-hunt-start }’ under ‘Search’ to try random faults on your own run.
 panel-rules-count = { $count ->
     [one] 1 rule
    *[other] { $count } rules
@@ -538,9 +538,9 @@ panel-search-title = { $shortest ->
 ## Hunt
 
 panel-hunt = Random faults
-panel-hunt-about = Continues this run many times from its current state, with random crashes, partitions and lost messages, and stops if a property is violated.
+panel-hunt-about = Wavetank continues this run many times from its current state, each time with random crashes, partitions and lost messages. It stops if a property is violated.
 panel-hunt-plan = Faults
-panel-hunt-plan-figure2 = Those that Figure 2 must survive
+panel-hunt-plan-figure2 = Faults that Figure 2 must survive
 panel-hunt-plan-all = Also interrupted writes, clock drift, membership changes and more
 panel-hunt-number = { $name ->
     [runs] Number of runs
@@ -579,7 +579,7 @@ panel-state-open = Load state
 panel-state-open-hint = Start a new run from this state with the current setup; you can go back to this run
 panel-state-long = the text is { $bytes } bytes long, but { $most } is the maximum
 panel-state-unreadable = This state cannot be loaded: { $why }.
-panel-state-possible = The state was loaded as a new run. The answer sheet says whether Raft can reach it.
+panel-state-possible = The state was loaded as a new run. The answer sheet shows whether Raft can reach this state.
 panel-state-impossible = { $more ->
     [0] The state was loaded as a new run, but Raft cannot reach it. { $why }
     [one] The state was loaded as a new run, but Raft cannot reach it. { $why } There is 1 more reason.
@@ -591,13 +591,13 @@ panel-state-more = { $count ->
    *[other] And { $count } more reasons.
 }
 panel-state-find = Find a run that reaches this state
-panel-state-find-hint = Search for a run from a fresh cluster to this state; this ends any other search
+panel-state-find-hint = Search for a run from a fresh cluster to this state; this stops any other search that is running
 panel-state-no-search = This search is not possible: { $why }.
 panel-state-notation = Notation
-panel-state-notation-text = S1:L4 1122224 c2 means that S1 leads in term 4, that its log has entries from terms 1 1 2 2 2 2 4, and that its commitIndex is 2. L is a leader, P a pre-candidate, C a candidate, F a follower, x a crashed server. v1 after a log is a vote for S1. Logs from lecture notes work too, such as S1: 5 6 12. A term that you leave out is unknown: the search for a run chooses one that works, and a run that starts here uses the term of the last entry, or a later one for a leader. Put slashes between servers.
+panel-state-notation-text = S1:L4 1122224 c2 means that S1 is the leader for term 4, that its log has entries from terms 1, 1, 2, 2, 2, 2 and 4, and that its commitIndex is 2. L stands for a leader, P for a pre-candidate, C for a candidate, F for a follower and x for a crashed server. Write v1 after a log if the server has voted for S1, and put slashes between servers. You can also use logs from lecture notes, such as S1: 5 6 12. If you leave out a server's term, that term is unknown. The search for a run then chooses a term that works, while a run that starts from this state uses the term of the server's last entry, or a higher term for a leader.
 panel-start-state = Initial state of this run
 panel-start-state-possible = This run starts from a given state.
-panel-start-state-anyway = You can still run it from here.
+panel-start-state-anyway = You can still start a run from this state.
 
 ## The state as a table
 
@@ -643,7 +643,7 @@ panel-feed-newest = Latest events ↓
 # The list of events begins with it; index.html shows the same while the page loads.
 panel-feed-begin = A Raft cluster keeps one log on several servers. It elects a leader, which appends every command to its log, replicates it, and commits it once a majority has stored it.
 panel-feed-filtered = No recent event matches the filter.
-panel-feed-routine = Since then, only routine events such as heartbeats.
+panel-feed-routine = Since then, there have been only routine events such as heartbeats.
 panel-feed-every = See every event
 panel-feed-gone = This event is no longer in memory. Replay the run to see it.
 panel-feed-filter = Filter events
@@ -665,7 +665,7 @@ panel-by-rule = Rule: { $rule } ({ $section }).
 ## Branches
 
 panel-branches = Branches of this run
-panel-branches-note = Each branch is one continuation of this run. To create one, go back in time and change something.
+panel-branches-note = Each branch is one way in which this run can continue. To create a branch, go back in time and change something.
 panel-branches-undo = Undo the last change here
 panel-branches-undo-hint = Undo the last rename or deletion in this list
 panel-branch-length = { $actions ->
@@ -700,13 +700,13 @@ panel-compare-second = with
 panel-compare-start = Compare
 panel-compare-hint = { $same ->
     [yes] Choose two different branches first
-   *[no] Find the first difference, and what differs at the end
+   *[no] Find where the branches first differ and how they differ at the end
 }
 panel-compare-busy = Replaying both branches …
-panel-compare-equal = No difference found between { $one } and { $other }, compared event by event.
-panel-compare-cut = Only the first { $events } events of each branch were compared. The results below refer to that point.
+panel-compare-equal = An event-by-event comparison found no difference between { $one } and { $other }.
+panel-compare-cut = Only the first { $events } events of each branch were compared. The results below describe the branches at that point.
 panel-compare-end = At the end
-panel-compare-same-end = No difference: servers, logs, state machines and replies to clients are the same.
+panel-compare-same-end = No difference: both branches have the same servers, logs, state machines and replies to clients.
 panel-compare-until = { $events ->
     [0] The branches differ from the start:
     [one] The first event is the same, at { $at }. Then:
@@ -717,15 +717,15 @@ panel-compare-over = In { $branch }, nothing more happens.
 panel-compare-go = Go there
 panel-compare-go-hint = Show this branch, paused right after its first difference
 panel-compare-lanes = Servers of { $branch } over time
-panel-compare-key = Full height: leader. Half height: candidate or pre-candidate. Low: follower. Empty: crashed. Colours stand for terms, and a dashed line marks the first difference.
+panel-compare-key = A full-height bar is a leader, a half-height bar is a candidate or pre-candidate, and a low bar is a follower. A gap means that the server has crashed. Colours stand for terms, and a dashed line marks the first difference.
 
 ## Stored runs
 
 panel-runs = Saved runs
-panel-runs-note = This browser stores every run automatically. Named runs are kept until you delete them, or the browser does after a long absence. Of the others, the browser keeps the { $unnamed } most recent in which you acted, and { $untouched } more. There is room for { $megabytes } MB in total. To open a link in this tab, paste it anywhere on the page.
+panel-runs-note = This browser stores every run automatically. A named run is kept until you delete it, although the browser may clear its storage if you stay away for a long time. Among unnamed runs, the browser keeps the { $unnamed } most recent runs in which you did something and { $untouched } others. There is room for { $megabytes } MB in total. To open a link in this tab, paste it anywhere on the page.
 panel-runs-loading = Loading …
 panel-runs-save-all = Save all
-panel-runs-save-all-hint = Save all runs as one file, which you can add here or in another browser
+panel-runs-save-all-hint = Save all runs as one file, which you can later load in this browser or in another one
 panel-runs-delete-all = Delete all
 panel-runs-delete-all-hint = Delete all runs that are not open in a tab; you can undo this
 panel-runs-none-to-delete = the only runs here are open in a tab
@@ -788,9 +788,9 @@ panel-share-playing = { $playing ->
    *[no] paused
 }
 panel-share-own-note = Note for the recipient (optional)
-panel-share-note = Nothing is uploaded: the link itself says how to replay the run.
+panel-share-note = Nothing is uploaded, because the link itself contains everything needed to replay the run.
 panel-share-file = { $branches ->
-    [one] A file contains the whole run, even one that is too long for a link.
+    [one] A file contains the whole run, even if the run is too long for a link.
    *[other] The link contains only the current branch; a file contains all { $branches } branches.
 }
 panel-share-save = { $instead ->
@@ -802,7 +802,7 @@ panel-link = Link
 panel-link-try = Try it in a new tab
 panel-link-copy = Copy link
 panel-link-length = { $count } characters.
-panel-link-long = Some chat and email apps cut off links longer than 2,000 to 8,000 characters. Test this link, or send a file.
+panel-link-long = Some chat and email apps cut off links longer than 2,000 to 8,000 characters. Test this link, or send a file instead.
 
 ## The console
 
@@ -817,7 +817,7 @@ panel-console-table = Table
 ## Members
 
 panel-members-add = Add a server
-panel-members-unready = Send a write first. { $leader } can change the membership only after it has committed an entry of its own term (D4.1).
+panel-members-unready = Send a write first. { $leader } can change the membership only after it has committed an entry from its own term (D4.1).
 panel-members-summary = { $joint ->
     [yes] joint consensus
    *[no] { $count } { $count ->
@@ -853,7 +853,7 @@ panel-member = { $is ->
 }
 panel-members-stay = Stay in the joint configuration until you leave it
 panel-members-ask = Ask the leader to make this change
-panel-members-ask-hint = Every decision then needs both the old and the new majority, until the leader appends the new configuration (§6)
+panel-members-ask-hint = Every decision will need a majority of both the old and the new voters until the leader appends the new configuration (§6)
 panel-members-choose = Choose a new role for at least one server.
 # What is counted for each majority: votes, or servers that have an entry.
 panel-majority-of = { $of ->
@@ -884,8 +884,8 @@ panel-details-client = { $local ->
 panel-details-entry = { $server }, index { $index }
 panel-details-event = Event { $number }
 panel-event-unknown = This event belongs to another run or another branch.
-panel-entry-applied = { $server } has applied this command at index { $index }. It is not known which term the entry is from, or which other servers have it.
-panel-not-checked = { $property } is not checked, since too little is known about these servers.
+panel-entry-applied = { $server } has applied this command at index { $index }. Wavetank doesn't know which term the entry is from or which other servers have it.
+panel-not-checked = { $property } is not checked because too little is known about these servers.
 panel-entry-gone = This entry is not in the log at this moment.
 panel-no-server = This server does not exist at this moment.
 
@@ -926,7 +926,7 @@ panel-mode-replicate = replicate
 panel-mode-sending = snapshot, byte { $offset } of { $bytes }
 # The one value that has no key.
 panel-disk-speed = Write time for this disk, ms
-panel-disk-speed-note = How long a write takes on this disk. Leave empty to use the time set under Cluster.
+panel-disk-speed-note = How long a write takes on this disk. Leave the field empty to use the time that is set under Cluster.
 panel-disk-unchanged = { $server }'s disk was not changed: { $why }, or leave the field empty.
 
 ## Names and values in lists
@@ -1073,13 +1073,13 @@ panel-entries = { $more ->
     [0] { $entries }
    *[other] { $entries }; { $more } more
 }
-panel-stale = the request was from an older term
+panel-stale = the request was from a lower term
 panel-mismatch = no matching entry at prevLogIndex
 panel-conflict = conflict: term { $term } starts at index { $index }
 panel-log-short = the log ends before index { $index }
 panel-snapshot-more = send more, from byte { $offset }
 panel-snapshot-installed = everything that the snapshot covers is on disk
-panel-timeout-now = { $server } should start an election at once
+panel-timeout-now = { $server } should start an election immediately
 panel-read-index = how far must I apply my log before I answer a read?
 panel-read-index-reply = apply the log up to index { $index } first
 panel-not-leader = not the leader in the request's term
@@ -1105,9 +1105,9 @@ panel-caption-lead-in = Skipping ahead to the last steps.
 panel-caption-start = This is where the run begins.
 panel-caption-steps = Press Next to begin.
 panel-caption-why = Why?
-panel-caption-why-hint = Show the reasons for this
+panel-caption-why-hint = Show why this happened
 
-panel-example-unknown = There is no example ‘{ $name }’. Examples: { $names }. The name of a rule works too, and shows what is violated without it.
+panel-example-unknown = There is no example ‘{ $name }’. Examples: { $names }. You can also give the name of a rule to see what goes wrong without that rule.
 panel-step-number = enter a number of steps
 panel-example-rule = Missing rule: { $rule }.
 panel-example-correct = In this run, Raft works as intended.
@@ -1122,7 +1122,7 @@ panel-example-more = { $count } more examples
 panel-example-filter = Filter the examples
 panel-example-none = No example has these words.
 panel-example-script = Edit as a script
-panel-example-restored = This is the example with your changes. Start over removes them.
+panel-example-restored = This is the example with your changes. Press ‘Start over’ to remove them.
 panel-example-group = { $group ->
     [paper] From the paper
     [surprises] Surprises
@@ -1150,7 +1150,7 @@ panel-example = { $name ->
     [applied-twice] One request, applied twice
     [removed-server] A removed server disrupts the cluster
     [bug-2015] The membership bug of 2015
-    [one-way] A leader that hears nobody
+    [one-way] A leader that can send but not receive
     [quorum-loss] One server connects all the others
     [constrained-election] One server connects all but the leader
     [calm] No faults
@@ -1159,7 +1159,7 @@ panel-example = { $name ->
     [nightmare] Extreme faults
     [camunda-5356] Camunda, 2020: two leaders in one term
     [hazelcast-16643] Hazelcast, 2020: a leader forgets its own vote
-    [raft-47] willemt/raft, 2017: a term without its vote
+    [raft-47] willemt/raft, 2017: a term is saved without its vote
     [coyote-8] Coyote samples, 2020: one vote counts twice
     [copycat-265] Copycat, 2017: a heartbeat commits the wrong entry
     [ratis-1519] Apache Ratis, 2026: a reply is mistaken for a log match
@@ -1178,11 +1178,11 @@ panel-example = { $name ->
     [willemt-116] willemt/raft, 2021: a candidate asks twice
     [cubefs-2428] CubeFS, 2023: a log that is never repaired
     [d-engine-340] d-engine, 2026: a candidate that won't give up
-    [hashicorp-512] hashicorp/raft, 2022: asking for votes in vain
+    [hashicorp-512] hashicorp/raft, 2022: vote requests that keep failing
     [dragonboat-223] Dragonboat, 2022: PreVote blocks a transfer
     [swarmkit-963] SwarmKit, 2016: no leader after restarts
-    [redpanda-19966] Redpanda, 2024: a removed leader leaves a gap
-    [arcadedb-4081] ArcadeDB, 2026: back with an empty disk
+    [redpanda-19966] Redpanda, 2024: a delay after the leader is removed
+    [arcadedb-4081] ArcadeDB, 2026: a server returns with an empty disk
     [scylladb-30936] ScyllaDB, 2026: a configuration is overwritten
     [openraft-1795] openraft, 2026: a request that skips entries
     [bootstrap] etcd: a term without a leader
@@ -1207,149 +1207,149 @@ panel-figure-part = { $part ->
     [outdated-read-b] S1 is cut off and doesn't know that it has been replaced. S3 stopped hearing from it, timed out and won term 2 with S2's vote.
     [outdated-read-c] The new leader commits x = 2 and confirms the write. From now on, every read has to return 2.
     [outdated-read-d] S1 answers a read with the old value, 1. In Raft, a leader first checks that a majority still follows it, so S1 couldn't have answered.
-    [figure-7-f] (f) S7 leads terms 2 and 3, with a crash in between. It appends eight entries, and no other server receives any of them.
-    [figure-7-b] (b) S6 leads term 4. S3 receives S6's first entry, and no more until term 8.
-    [figure-7-e] (e) S1, S2, S4 and S5 receive the second entry, too. S6 appends two more and crashes before it sends them.
-    [figure-7-a] (a) S2 leads term 5, and S4 leads term 6. S4's second entry is the last that S2 receives.
-    [figure-7-c] (c) S1 and S5 receive S4's third entry, too. S4 appends a fourth and crashes.
-    [figure-7-d] (d) S5 leads term 7, appends two entries and crashes.
+    [figure-7-f] (f) S7 is the leader for terms 2 and 3, with a crash in between. It appends eight entries, but no other server receives any of them.
+    [figure-7-b] (b) S6 is the leader for term 4. S3 receives S6's first entry but doesn't receive another one until term 8.
+    [figure-7-e] (e) S1, S2, S4 and S5 also receive S6's second entry. S6 appends two more entries and crashes before it sends them.
+    [figure-7-a] (a) S2 is the leader for term 5, and S4 is the leader for term 6. S4's second entry is the last one that S2 receives.
+    [figure-7-c] (c) S1 and S5 also receive S4's third entry. S4 appends a fourth entry and crashes.
+    [figure-7-d] (d) S5 wins term 7, appends two entries and crashes.
     [figure-7-all] (a) to (f): S1 is elected for term 8, and the logs of S2 to S7 match the figure.
-    [figure-7-repaired] (a) to (f) are repaired: S1 has appended a command and replicated its log to all servers. Conflicting entries are gone, but S1 itself never deleted any.
+    [figure-7-repaired] (a) to (f) are repaired: S1 has appended a command and replicated its log to all servers. The followers' conflicting entries are gone, but S1 never deleted anything from its own log.
     [figure-8-a] S1's entry from term 2 reaches only S2. This is part (a) of the paper's figure.
-    [figure-8-b] S5 puts a different entry in the same place. In part (b), S1 has crashed, and S3 and S4 have elected S5 for term 3.
-    [figure-8-c] The entry from term 2 is on a majority, but it is not committed. In part (c), S5 has crashed. S1 leads term 4, and has copied its old entry to S3.
-    [figure-8-d] The entry is overwritten, although a majority had it. In part (d), S5 won while S1 was down, because its last entry has a higher term. It has copied that entry to everyone, including the restarted S1.
+    [figure-8-b] S5 appends a different entry at the same index. In part (b), S1 has crashed, and S3 and S4 have elected S5 for term 3.
+    [figure-8-c] The entry from term 2 is on a majority, but it is not committed. In part (c), S5 has crashed. S1 has won term 4 and copied its old entry to S3.
+    [figure-8-d] The entry is overwritten, although a majority had it. In part (d), S1 was down, and S5 won because its log ends in a higher term than its voters' logs. S5 has copied its entry to everyone, including the restarted S1.
     [split-vote-a] Two servers ask for votes at the same moment. S5 is down, and S1 and S2 each vote for themselves in term 1.
-    [split-vote-b] It is a tie, so term 1 has no leader. S3 votes for S1, and S4 for S2, but it takes 3 of 5 votes.
-    [split-vote-c] The next election can end in a tie too. Both time out together again in term 2.
-    [split-vote-d] Ties cost time, but lose no data. Term 3 has no leader either, so nothing can be committed yet.
-    [split-vote-e] Random timeouts break the tie. This time S1 times out first, and wins term 4 with the votes of S3 and S4.
-    [two-leaders-a] S1 is cut off from the majority, so it cannot commit. Only S2 gets its new entry: that is two of five servers.
-    [two-leaders-b] Now there are two leaders, each in its own term. The other three have elected S3 for term 2, and S1 has not heard of it.
-    [two-leaders-c] Only the leader with a majority can commit. S3 commits its entry with S4 and S5, while S1 still waits.
-    [two-leaders-d] The old leader steps down, and nothing committed is lost. Once the network heals, S1 sees the higher term, and S3's entry replaces its own.
+    [split-vote-b] It's a tie, so term 1 has no leader. S3 votes for S1 and S4 votes for S2, but a candidate needs three votes out of five.
+    [split-vote-c] The next election can end in a tie too. S1 and S2 time out together again and split the vote in term 2.
+    [split-vote-d] Ties cost time, but they don't lose data. Term 3 has no leader either, so nothing can be committed yet.
+    [split-vote-e] Random timeouts break the tie. This time S1 times out first and wins term 4 with votes from S3 and S4.
+    [two-leaders-a] S1 is cut off from the majority, so it cannot commit. Only S1 and S2 have the new entry, and two out of five is not a majority.
+    [two-leaders-b] Now there are two leaders, each in its own term. The other three servers have elected S3 for term 2, but S1 doesn't know that.
+    [two-leaders-c] Only the leader with a majority can commit. S3 commits its entry once S4 and S5 have stored it, while S1 is still waiting.
+    [two-leaders-d] The old leader steps down, and no committed entry is lost. Once the network heals, S1 sees the higher term and replaces its own entry with S3's.
     [snapshot-a] S3 misses three entries while it is down. S1 commits entries 2 to 4 without it.
-    [snapshot-b] The leader discards the entries that S3 lacks. A snapshot of their result replaces entries 1 to 4, and S1 goes on to commit entry 5.
-    [snapshot-c] S3 gets the snapshot instead of those entries. It has restarted, and S1 no longer has entry 2 to send.
-    [snapshot-d] S3 has caught up. Entry 5 follows as usual, and S3 applies it.
-    [joint-consensus-a] S1 appends the joint configuration as entry 2, and uses it at once.
-    [joint-consensus-b] S4 and S5 store entry 2. That makes three of the new five, but only one of the old three, so the entry is not committed.
-    [joint-consensus-c] S2 completes the old majority. S1 commits entry 2 and appends the new configuration as entry 3.
+    [snapshot-b] The leader discards the entries that S3 is missing. S1 replaces entries 1 to 4 with a snapshot of their result and goes on to commit entry 5.
+    [snapshot-c] S3 gets the snapshot instead of those entries. After restarting, S3 needs entry 2, but S1 no longer has that entry.
+    [snapshot-d] S3 has caught up. S1 sends entry 5 in the usual way, and S3 applies it.
+    [joint-consensus-a] S1 appends the joint configuration as entry 2 and uses it immediately.
+    [joint-consensus-b] S4 and S5 store entry 2. Three of the five new voters have the entry, but only one of the three old voters does, so it is not committed.
+    [joint-consensus-c] S2 stores entry 2, so a majority of the old voters has it too. S1 commits entry 2 and appends the new configuration as entry 3.
     [joint-consensus-d] Entry 3 is committed, and the change is complete.
-    [slow-disk-a] A write to S1's disk takes a second. Entry 2 is still committed within 50 ms, because S2 and S3 have stored it.
-    [slow-disk-b] S3 crashes. S2 stores entry 3, but S1's own copy doesn't count yet.
-    [slow-disk-c] S1's disk finishes at last, and entry 3 is committed.
-    [cloudflare-2020-a] The link between S1 and the leader S3 fails. S2 still reaches both. S1 misses an entry and starts an election.
-    [cloudflare-2020-b] S1 can't win, but its higher term reaches S3 through S2. Now there is no leader.
-    [cloudflare-2020-c] S3 is elected again, and S1 deposes it again.
-    [cloudflare-2020-d] PreVote and CheckQuorum are turned on, and S3 is elected once more. S1 no longer raises its term, so S3 stays leader.
-    [etcd-15247-a] S1 is stuck, shown here as a pause. The others elect a new leader, and S1 still believes that it is the leader.
+    [slow-disk-a] A write to S1's disk takes a second. Entry 2 is still committed within 50 ms because S2 and S3 have stored it.
+    [slow-disk-b] S3 crashes. S2 stores entry 3, but S1 can't count its own copy until that copy is on disk.
+    [slow-disk-c] S1's disk write finally finishes, and entry 3 is committed.
+    [cloudflare-2020-a] The link between S1 and the leader, S3, fails. S2 can still reach both of them. S1 misses an entry and starts an election.
+    [cloudflare-2020-b] S1 can't win, but its higher term reaches S3 through S2. S3 steps down, so there is no leader.
+    [cloudflare-2020-c] S3 is elected again, and S1 again forces it to step down.
+    [cloudflare-2020-d] PreVote and CheckQuorum are turned on, and S3 is elected once more. S1 no longer raises its term, so S3 remains the leader.
+    [etcd-15247-a] S1 is stuck, which is shown here as a pause. The others elect a new leader, but S1 still believes that it is the leader.
     [etcd-15247-b] S1 resumes, sees the higher term and steps down without committing anything.
     [ratis-130-a] A disk write takes 175 ms, and timers expire after 150 to 300 ms. Three terms pass without a leader.
     [ratis-130-b] With timeouts of 1 to 2 s, the votes arrive in time and a leader is elected.
     [willemt-116-a] S3 is down. S2 votes for S1, but the reply is lost.
-    [willemt-116-b] S1 asks again. S2 repeats its vote, and S1 leads term 1.
-    [cubefs-2428-a] S3's log is longer than the leader's and conflicts with it. S3 rejects the AppendEntries, and S1 lowers nextIndex.
-    [cubefs-2428-b] The logs match at entry 1. S3 replaces everything after it with S1's entries.
-    [d-engine-340-a] The candidate S3 hears from S1, which leads the same term. S3 rejects the request, but becomes a follower.
+    [willemt-116-b] S1 asks again. S2 grants its vote again, and S1 becomes the leader for term 1.
+    [cubefs-2428-a] S3's log is longer than the leader's and conflicts with it. S3 rejects the AppendEntries request, so S1 lowers its nextIndex for S3.
+    [cubefs-2428-b] The logs match at entry 1. S3 replaces everything after that entry with S1's entries.
+    [d-engine-340-a] S3, a candidate, hears from S1, the leader for the same term. S3 rejects the request because their logs conflict, but it still becomes a follower.
     [d-engine-340-b] S1 repairs S3's log without another election.
-    [hashicorp-512-a] S3 restarts and can't hear S1. It asks for PreVotes but gets none, and all servers stay in term 1.
+    [hashicorp-512-a] S3 restarts and can't hear from S1. S3 asks for PreVotes but doesn't get any, so all servers stay in term 1.
     [hashicorp-512-b] The link works again. S3 follows S1 without an election.
     [dragonboat-223-a] S1 transfers leadership to S2, which skips PreVote and becomes a candidate in term 2.
-    [dragonboat-223-b] The others vote for S2 although they had a leader, and S2 takes over.
-    [swarmkit-963-a] All three servers take a snapshot of entries 1 and 2, and stop.
-    [swarmkit-963-b] S1 restarts first. Alone, it can't win an election.
-    [swarmkit-963-c] S2 restarts, and the two elect a leader.
-    [swarmkit-963-d] S3 restarts and follows. No entry was lost.
+    [dragonboat-223-b] The others vote for S2 even though they had a leader, and S2 takes over.
+    [swarmkit-963-a] All three servers take a snapshot of entries 1 and 2 and then stop.
+    [swarmkit-963-b] S1 restarts first. It can't win an election on its own.
+    [swarmkit-963-c] S2 restarts, and the two servers elect a leader.
+    [swarmkit-963-d] S3 restarts and follows the new leader. No entry was lost.
     [redpanda-19966-a] S1 commits its own removal and steps down. After 100 ms there is still no leader.
     [redpanda-19966-b] S2 times out, is elected and commits an entry.
-    [redpanda-19966-c] S2 is removed too, but transfers leadership as it leaves. Within 50 ms of the removal being committed, the next leader is elected.
-    [arcadedb-4081-a] S3 loses its disk, and the machine comes back empty as S4. S1's matchIndex still says that S3 has entry 1.
+    [redpanda-19966-c] S2 is removed too, but it transfers leadership as it leaves. Once the removal is committed, the next leader is elected within 50 ms.
+    [arcadedb-4081-a] S3 loses its disk, and the empty machine comes back as S4. S1's matchIndex still says that S3 has entry 1.
     [arcadedb-4081-b] S3 is removed from the configuration.
     [arcadedb-4081-c] S4 joins and catches up, although no client writes anything.
-    [scylladb-30936-a] S1 is cut off. It appends a configuration that adds S4, but can't commit it.
+    [scylladb-30936-a] S1 is cut off. It appends a configuration that adds S4 but can't commit that entry.
     [scylladb-30936-b] S1 crashes. S2 is elected and commits a different entry at index 2.
     [scylladb-30936-c] S1 returns. Its entry is overwritten, so S1 reverts to the configuration without S4.
     [openraft-1795-a] S1 sends entry 4 with the correct prevLogIndex, 3. S3's log is empty, so it rejects the request.
     [openraft-1795-b] S1 goes back to entry 1, and S3 receives the whole log without a gap.
-    [bootstrap-a] Each server has written one entry per member, in term 1. S1 starts the first election, for term 2.
+    [bootstrap-a] Each server starts with one entry per member, all from term 1. S1 starts the first election, which is for term 2.
     [bootstrap-b] S1 wins and commits its no-op at index 4. Term 1 never had a leader.
-    [unanimous-start-a] S3 is down. S1 has two of three votes, but its log is empty, so it remains a candidate.
+    [unanimous-start-a] S3 is down. S1 has two votes out of three, but it remains a candidate because a server with an empty log needs every vote.
     [unanimous-start-b] S3 starts, and S1 wins the next election with every vote.
     [silent-refusal-a] S1 asks for votes in term 2. S2 and S3 are in term 5 and do not reply.
-    [silent-refusal-b] S1 tries term 3, again without a reply. In standard Raft, the first denial would have told it about term 5.
-    [stand-after-loss-a] S1 is cut off. When it notices, it goes straight from leader to candidate.
-    [stand-after-loss-b] S1 keeps raising its term. When the network heals, that term deposes the new leader.
-    [no-noop-a] S1 leads term 2. Every server has entry 1, but it is from term 1, so S1 cannot commit it.
-    [no-noop-b] The next write is from term 2, and commits both entries.
-    [double-vote-a] S2's vote makes S1 the leader of term 2. S3 hears nothing of this election.
-    [double-vote-b] S2 crashes, and forgets that it has voted. Raft keeps each vote on disk, but that rule is off here.
+    [silent-refusal-b] S1 tries again in term 3 and still gets no reply. In standard Raft, the first denied vote would have told S1 about term 5.
+    [stand-after-loss-a] S1 is cut off. When it notices that it has lost its majority, it goes straight from leader to candidate.
+    [stand-after-loss-b] S1 keeps raising its term. When the network heals, S1's higher term forces the new leader to step down.
+    [no-noop-a] S1 is the leader for term 2. Every server has entry 1, but S1 cannot commit that entry yet because it is from term 1.
+    [no-noop-b] The next entry is from term 2, so committing it also commits entry 1.
+    [double-vote-a] S2's vote makes S1 the leader for term 2. S3 never learns about this election.
+    [double-vote-b] S2 crashes and forgets that it has voted. Raft keeps each vote on disk, but that rule is off here.
     [double-vote-c] S2 votes again, so term 2 has two leaders. This is why a server must save its vote before it answers.
-    [old-leader-reads-a] S1 has been replaced, and does not know it. S2 has elected S3 for term 3, and the messages to S1 were lost.
+    [old-leader-reads-a] S1 has been replaced but doesn't know it. S3 has won term 3 with S2's vote, and the messages to S1 were lost.
     [old-leader-reads-b] The new leader commits x = 1 without S1. The client is told that its write has succeeded.
     [old-leader-reads-c] S1 answers a read without the new value. In Raft, a leader first checks that a majority still follows it, but that rule is off here.
-   *[figure-8-e] It takes an entry of the leader's own term to make it safe. Part (e) goes back to (c): S1 first copies its entry from term 4 to a majority. Both are committed, and S5 can't win.
+   *[figure-8-e] An entry from the leader's own term makes the old entry safe. Part (e) goes back to (c), but this time S1 copies its entry from term 4 to a majority. Both entries are committed, and S5 can't win.
 }
 panel-example-about = { $name ->
     [partitioned-leader] An old leader is cut off by a partition and does not know that it was replaced. Only one of the two leaders can commit.
     [tied-vote] Two servers time out at almost the same moment and split the vote, until random timeouts break the tie.
-    [outdated-read] An old leader that was replaced, and does not know it, answers a read with a stale value.
-    [figure-6] The leader is ahead; three followers lack entries. Press Play and watch the leader bring them up to date.
-    [figure-7] How followers (a) to (f) in the figure get their logs, all in one run, and how the leader of term 8 repairs them.
-    [figure-8] The five parts of the figure, (a) to (e). An entry from term 2 is stored on a majority, yet it is lost in one of the two possible endings.
-    [figure-8-broken] If a leader could commit an entry of an older term by counting copies, a committed entry could be lost.
-    [figure-10] Switching straight to a new configuration lets the old and the new majority each elect a leader.
-    [who-can-win] The longest log does not always win. Let servers time out and see who gets the votes.
-    [split-vote] Two servers time out at the same moment and split the vote until one of them times out first.
-    [two-leaders] An old leader is cut off and does not know that it was replaced. Only one of the two can commit.
-    [old-leader-reads] A leader that was replaced, and does not know it, returns a stale value.
-    [lease-drift] A leader's clock is slow, so its lease outlasts the other servers' election timeouts.
+    [outdated-read] An old leader doesn't know that it has been replaced, so it answers a read with a stale value.
+    [figure-6] Three followers are missing some of the leader's entries. Press Play and watch the leader bring them up to date.
+    [figure-7] This run shows how followers (a) to (f) in the figure get their logs and how the leader for term 8 repairs those logs.
+    [figure-8] This run shows the five parts of the figure, (a) to (e). An entry from term 2 is stored on a majority, yet it is lost in one of the two possible endings.
+    [figure-8-broken] If a leader could commit an entry from an earlier term just by counting its copies, a committed entry could be lost.
+    [figure-10] If servers switch straight to a new configuration, a majority of the old servers and a majority of the new servers can each elect a leader.
+    [who-can-win] The server with the longest log does not always win. Let servers time out and see who gets the votes.
+    [split-vote] Two servers keep timing out at the same moment and splitting the vote, until one of them finally times out first.
+    [two-leaders] An old leader is cut off and does not know that it was replaced. Only one of the two leaders can commit.
+    [old-leader-reads] A leader doesn't know that it has been replaced, so it returns a stale value.
+    [lease-drift] A leader's clock is slow, so its lease is still valid after the other servers' election timeouts have expired.
     [double-vote] A server that forgets its vote in a crash helps to elect two leaders in one term.
-    [reply-too-early] A follower acknowledges an entry that is not on its disk yet, and then crashes.
-    [applied-twice] The client retries because the reply was lost. Without sessions, its command takes effect again.
+    [reply-too-early] A follower acknowledges an entry that is not on its disk yet and then crashes.
+    [applied-twice] A client retries its command because the reply was lost. Without sessions, the command takes effect a second time.
     [removed-server] A removed server no longer receives heartbeats, so it keeps starting elections.
     [bug-2015] Two leaders each add or remove one server without knowing about each other. This creates two majorities that do not overlap.
-    [one-way] The leader reaches the others but hears none of them, so it leads forever and commits nothing. Turn on PreVote and CheckQuorum under Tools, Cluster, and compare.
-    [quorum-loss] The leader has lost its quorum, and only one server can reach a majority. In 2020, a partial network failure disrupted Cloudflare's API for six hours.
-    [constrained-election] The leader is cut off, and only one server reaches a majority. That server can win only if a majority's logs are no more up to date than its own.
-    [calm] Short delays and a steady stream of writes. Crash servers yourself and see how little effect that has.
+    [one-way] The leader can send to the other servers but can't hear their replies, so it remains the leader forever and never commits anything. Turn on PreVote and CheckQuorum under Tools, Cluster to see the difference.
+    [quorum-loss] The leader has lost its majority, and only one server can still reach a majority. In 2020, a partial network failure disrupted Cloudflare's API for six hours.
+    [constrained-election] The leader is cut off, and only one server can reach a majority. That server can win only if its log is at least as up to date as the logs of a majority.
+    [calm] Delays are short, and there is a steady stream of writes. Crash some servers yourself and see how little effect that has.
     [swell] Messages take longer, some are lost, and now and then a link fails in one direction.
     [storm] Servers crash, pause and come back, and the network is partitioned and heals.
     [nightmare] Every leader soon crashes, one message in seven is lost, and disks stall. The logs still agree.
     [camunda-5356] A follower cleared its vote whenever it learned of a leader, so it could vote again in the same term.
     [hazelcast-16643] A leader that had lost its majority became a follower in the same term and deleted its vote for itself.
-    [raft-47] Term and vote were saved one after the other. A crash in between kept the new term and lost the vote.
+    [raft-47] A server saved its term and its vote one after the other. When it crashed in between, it kept the new term but lost the vote.
     [coyote-8] The candidate counted replies instead of voters, so a duplicated vote could complete a majority.
-    [copycat-265] A follower with a leftover entry received a heartbeat with a higher commitIndex and committed its own entry.
-    [ratis-1519] The leader took the end of a follower's log, reported in reply to a heartbeat, as proof that the logs match.
+    [copycat-265] A follower with a leftover entry received a heartbeat with a higher commitIndex and wrongly committed the leftover entry.
+    [ratis-1519] A follower reported the end of its log in reply to a heartbeat, and the leader took this as proof that their logs matched.
     [c5-263] Followers acknowledged heartbeats while they were still writing earlier entries to disk.
     [openraft-1125] A new leader counted its first entry as stored before the write had finished.
-    [etcd-7331] A new leader answered reads before it had committed an entry of its own term, so it could miss older commits.
+    [etcd-7331] A new leader answered reads before it had committed an entry from its own term, so it could miss writes that earlier leaders had committed.
     [openraft-1749] After a leadership transfer had begun, the old leader still answered reads under its lease.
-    [d-engine-381] A leader in a minority answered reads before a majority had confirmed that it still led.
-    [nuraft-134] PreVotes were granted without comparing logs, so a server that could not win deposed the leader again and again.
+    [d-engine-381] A leader in a minority answered reads without first checking that a majority still followed it.
+    [nuraft-134] Servers granted PreVotes without comparing logs, so a server that could not win forced the leader to step down again and again.
     [snapshot] A follower needs entries that the leader has already discarded, so the leader sends its snapshot (§7).
     [joint-consensus] During the change, every decision needs a majority of the old servers and a majority of the new ones (§6).
     [slow-disk] A leader can commit before its own disk write is done, as long as a majority of the cluster has stored the entry (D10.2.1).
-    [cloudflare-2020] A faulty switch cut one etcd server off from the leader only, and that server's repeated elections blocked writes. In this simplified run, PreVote ends the disruption (D9.6).
-    [etcd-15247] A leader that was stuck in a disk write revoked its clients' leases. Terms stop a replaced leader from committing (§5.1), but don't cover what it decides outside the log.
-    [ratis-130] A voter reset its timer before a slow disk write, and timed out just after the election. Votes must be stored first, so the timeout must be far longer than a write (§5.6).
-    [willemt-116] A candidate that asked twice in one term was denied the vote the second time. A server grants its vote again to the candidate it voted for (Figure 2, §5.2).
-    [cubefs-2428] A follower always put its own last index in its rejections, so the leader kept sending the same request. After a rejection, nextIndex must go down (§5.3).
-    [d-engine-340] A candidate heard from the leader of its term, but stayed a candidate because their logs conflicted. It must become a follower whatever its log holds (§5.2).
-    [hashicorp-512] A restarted server kept starting elections, and the others denied their votes because they had a leader. That is intended (D4.2.3); PreVote also keeps the term from rising (D9.6).
-    [dragonboat-223] The chosen successor asked for PreVotes first, and the transfer did nothing. TimeoutNow must start an election at once, even though there is a leader (D3.10, D4.2.3).
-    [swarmkit-963] Elections never ended after restarts from snapshots; the reporter later suspected a mixed-up state directory. Each server must recover its own term, vote, log and snapshot (Figure 2, §7).
-    [redpanda-19966] A removed leader simply stepped down, so clients had to wait for an election timeout. Raft allows that; a leadership transfer shortens the gap (D3.10, D4.2.2).
+    [cloudflare-2020] A faulty switch cut one etcd server off from the leader but not from the other follower, and that server's repeated elections blocked writes. In this simplified run, PreVote ends the disruption (D9.6).
+    [etcd-15247] A leader that was stuck in a disk write revoked its clients' leases. Terms stop a replaced leader from committing entries (§5.1), but they don't stop it from making decisions outside the log.
+    [ratis-130] A voter reset its timer before a slow disk write, so it timed out just after the election. Because a server must store its vote before it replies, the election timeout must be far longer than a disk write (§5.6).
+    [willemt-116] A candidate that asked twice in one term was denied the vote the second time. A server should grant its vote again if the request comes from the candidate that it has already voted for (Figure 2, §5.2).
+    [cubefs-2428] A follower always put its own last index in its rejections, so the leader kept sending the same request. After a rejection, the leader must lower nextIndex (§5.3).
+    [d-engine-340] A candidate heard from the leader for its term but remained a candidate because their logs conflicted. The candidate must become a follower no matter what its log contains (§5.2).
+    [hashicorp-512] A restarted server kept starting elections, and the others denied their votes because they had a leader. This behaviour is intended (D4.2.3), and PreVote also keeps the restarted server's term from rising (D9.6).
+    [dragonboat-223] The chosen successor asked for PreVotes first, so the transfer had no effect. A server that receives TimeoutNow must start an election immediately, even though there is a leader (D3.10, D4.2.3).
+    [swarmkit-963] Elections never ended after the servers restarted from snapshots. The reporter later suspected a mixed-up state directory. Each server must recover its own term, vote, log and snapshot (Figure 2, §7).
+    [redpanda-19966] A removed leader simply stepped down, so clients had to wait for an election timeout. Raft allows this, but a leadership transfer shortens the wait (D3.10, D4.2.2).
     [arcadedb-4081] A follower returned with an empty disk, and the idle leader kept trusting its old matchIndex. A server that loses its disk must rejoin under a new identity (D3.8).
-    [scylladb-30936] When truncation removed a configuration, the log lost track of an older one. A server always uses the latest configuration that is still in its log (§6, D4.1).
-    [openraft-1795] After a read error, a leader sent later entries as if they began the log. Entries must directly follow prevLogIndex, so that the consistency check catches any gap (§5.3).
-    [bootstrap] Every log begins with entries of term 1, so the first leader has term 2.
-    [unanimous-start] A new cluster elects no leader until all of its servers vote.
-    [silent-refusal] A candidate that is denied a vote hears nothing, not even that its term is out of date.
-    [stand-after-loss] A leader that loses its majority starts an election at once, and later deposes its successor.
-    [no-noop] An entry of an earlier term stays uncommitted until a client writes.
-   *[chained] Each server hears only its neighbours, and leadership may keep moving from one server to another.
+    [scylladb-30936] When a configuration entry was truncated from the log, the server lost track of an earlier configuration. A server must always use the latest configuration that is still in its log (§6, D4.1).
+    [openraft-1795] After a read error, a leader sent later entries as if they were the start of the log. The entries in a request must directly follow prevLogIndex so that the consistency check catches any gap (§5.3).
+    [bootstrap] Every log begins with entries from term 1, so the first leader is elected in term 2.
+    [unanimous-start] A new cluster can't elect a leader until all of its servers vote.
+    [silent-refusal] Servers don't reply when they deny a vote, so a candidate isn't even told that its term is out of date.
+    [stand-after-loss] A leader that loses its majority immediately starts an election, and its higher term later forces its successor to step down.
+    [no-noop] Without a no-op entry, an entry from an earlier term stays uncommitted until a client writes.
+   *[chained] Each server can reach only its neighbours, so leadership may keep moving from one server to another.
 }
 
 panel-feed-story = Key events only
@@ -1363,19 +1363,19 @@ panel-sites-choice = { $count ->
     [2] Two data centres, { $sizes }
    *[other] Three regions, { $sizes }
 }
-panel-sites-about = Select a site in the picture to crash it or cut it off. Clients are equally far from all servers, and cross every cut.
+panel-sites-about = Select a site in the picture to crash it or cut it off. Clients are equally far from all servers, and cutting off a site doesn't affect their connections.
 panel-sites-keywords = two data centres centers datacenter three regions zones round trips rtt
 panel-round-trips = Round trips, ms
-panel-round-trips-about = The time to another site and back: one for all, or A–B, A–C and B–C, as in 60/80/140. Within a site, ‘Message delay’ under ‘Faults’ applies.
+panel-round-trips-about = How long a message takes to reach another site and come back. Enter one time for all pairs of sites, or three times for A–B, A–C and B–C, as in 60/80/140. Within a site, the ‘Message delay’ setting under ‘Faults’ applies.
 panel-use-timeout = Use { $range } ms
 panel-rtt-needs-sites = round trips need sites, such as sites=2
 
 ## What if…
 
 what-if = What if…
-what-if-about = Stage a story of your own: who is elected, which entries reach whom, and who crashes.
+what-if-about = Write your own story. You decide who is elected, which entries reach which servers, and who crashes.
 what-if-edit = Edit
-what-if-close = Close the script, and return to your run
+what-if-close = Close the script and return to your run
 what-if-lines = Lines of the script
 what-if-line = Line { $line }
 what-if-delete = Delete line { $line }
@@ -1390,14 +1390,14 @@ what-if-start = { $name ->
     [latest] Open your last script
    *[clear] Clear
 }
-what-if-help = Select a server to act. Or type a line such as ‘elect S3 by S4 S5’, ‘replicate S3 to S4’ or ‘state S1:L2 12 / S2:F2 1 / S3:F1 1’.
+what-if-help = Select a server to choose what it does, or type a line such as ‘elect S3 by S4 S5’, ‘replicate S3 to S4’ or ‘state S1:L2 12 / S2:F2 1 / S3:F1 1’.
 what-if-begin = { $is_empty ->
     [yes] Time is stopped, and you decide what happens. Select a server to begin.
-   *[no] This is where the script begins. Next plays its first line.
+   *[no] This is where the script begins. Press Next to play its first line.
 }
 what-if-choose = { $elects ->
-    [yes] Choose the servers that { $server } asks for a vote. The others never hear of this election.
-   *[no] Choose the servers that get the log of { $server }. The copies for the others are lost.
+    [yes] Choose the servers that { $server } asks for a vote. The others never learn about this election.
+   *[no] Choose the servers that receive { $server }'s log. The messages to the others are lost.
 }
 what-if-play-round = { $elects ->
     [yes] { $count ->
@@ -1422,15 +1422,15 @@ what-if-needs-help = { $need ->
     [heal] { $servers } can only win after the network heals.
    *[both] { $servers } can only win after a restart and after the network heals.
 }
-what-if-stopped = The script stops in line { $line }: { $why }
+what-if-stopped = The script stops at line { $line }: { $why }
 what-if-no-request = This needs a client that is waiting for an answer. Elect a leader and write a line such as ‘x = 1’ first.
-what-if-no-split = No split vote can be staged now. It needs two running followers in the latest term, and PreVote switched off.
-what-if-prose = Wavetank reads commands, not prose. Edit this sample, or act in the picture to write its lines.
-what-if-no-commands = Most of these lines are not commands, so none was added.
-what-if-not-added = it cannot be a line of the script. { $why }
-what-if-no-line = a script has no line for it
+what-if-no-split = A split vote isn't possible right now. It needs two running followers in the highest term, and PreVote has to be off.
+what-if-prose = Wavetank reads commands, not prose. Edit this sample, or use the picture, which adds a line for each action.
+what-if-no-commands = Most of these lines are not commands, so none of them were added.
+what-if-not-added = it cannot be added to the script. { $why }
+what-if-no-line = scripts don't have a command for this action
 what-if-not-stored = The browser could not store the script. Use Share to save it as a file.
-what-if-link-differs = The link's script does not play the link's run, so the run is shown without it.
-what-if-share-file = The file is the script, which ‘wavetank run’ plays too.
-what-if-one-file = This is a script. Open it by itself.
+what-if-link-differs = The script in this link doesn't produce the run in the link, so the run is shown without the script.
+what-if-share-file = The file contains the script, which you can also play with ‘wavetank run’.
+what-if-one-file = This file is a script, so you have to open it on its own.
 what-if-not-text = script(text) takes a string.

@@ -34,8 +34,8 @@ stage-title-entry = { $has_command ->
 stage-stroke-partitions = Release to cut off { $servers }.
 stage-stroke-cuts = { $count ->
     [0] Draw across links to cut them.
-    [one] Release to cut 1 link, or draw on to divide the servers.
-   *[other] Release to cut { $count } links, or draw on to divide the servers.
+    [one] Release to cut 1 link, or keep drawing to divide the servers.
+   *[other] Release to cut { $count } links, or keep drawing to divide the servers.
 }
 
 # Parts of a server's description: "S5, leader, disk stalled, term 1, 0 of 0 entries known to be committed".
@@ -119,27 +119,27 @@ stage-drop-cuts = Drop here to cut { $server } off from { $others }.
 stage-drop-joins = Drop here to put { $servers } on one side, cut off from all other servers.
 
 stage-legend-of-signs = { $sign ->
-    [follower] Follower. Its badge shows the number and colour of its term
+    [follower] Follower. Its badge shows its term as a number and a colour
     [candidate] Candidate. ● vote received, ○ pending, ✕ denied
     [preCandidate] Pre-candidate: checks whether it could win an election
     [leader] Leader
-    [learner] Learner (non-voting member): receives the log, has no vote
+    [learner] Learner (non-voting member): receives the log but doesn't vote
     [outside] Server that is not in the configuration
     [crashed] Crashed server
     [timer] Election timer: expires when the arc is empty
     [vote] RequestVote
-    [preVote] PreVote: trial vote, no state changes
+    [preVote] PreVote: a trial vote that doesn't change any state
     [append] AppendEntries, with a copy of its first entry
     [reply] Reply: yes, no or got it; ok to a client
-    [heartbeat] Heartbeat. Its reply is hollow
+    [heartbeat] Heartbeat. The reply to a heartbeat is hollow
     [snapshot] InstallSnapshot. The box beside a server fills as chunks arrive
     [timeoutNow] TimeoutNow: the leader transfers leadership
     [readIndex] ReadIndex: a follower asks how far to apply its log before it answers a read
     [client] Message between a client and a server
-    [disk] Disk write. Messages that depend on it wait at the edge, in a dashed ring
-    [cut] Cut link. With an arrow, only that direction is cut
+    [disk] Disk write. Messages that depend on the write wait in a dashed ring at the server's edge
+    [cut] Cut link. If it has an arrow, only that direction is cut
     [committed] Filled: this server knows that the entry is committed
-    [open] Hollow: not known to be committed. Colour and number give the term
+    [open] Hollow: not known to be committed. The colour and number show the entry's term
     [forgotten] Grey: committed, but this server lost its commitIndex in a crash
     [volatile] Entry that is not on disk yet
     [configuration] Configuration entry: + new voter, ~ new learner, − removed server
@@ -147,7 +147,7 @@ stage-legend-of-signs = { $sign ->
     [progress] Leader's view of a follower: ▲ nextIndex, ● matchIndex
     [ghost] Entry that was just deleted. Click it to ask why
     [tapeRoles] Thin = follower, hatched = candidate, full = leader, with the term number
-    [tapeCut] A line above a lane = on the larger side, but cut off from at least one server
+    [tapeCut] A line above a lane = the server is on the larger side but is cut off from at least one other server
     [tapeDown] Crash; slanted lines = cut off from the larger side
    *[tapeMarks] Action · commit · property violated
 }
@@ -250,9 +250,9 @@ overlap-voters = Asked to vote for { $candidate }:
 overlap-survivors = Survivors:
 overlap-other = Another majority:
 overlap-can-elect = It can be done: the votes of { $servers } would elect { $candidate }.
-overlap-can-avoid = It can be done: your majority, { $servers }, has no server of the first group.
+overlap-can-avoid = It can be done: your majority, { $servers }, has no server from the first group.
 overlap-cannot-elect = It can't be done. { $servers } would not vote for { $candidate }, and too few servers are left for a majority.
-overlap-cannot-avoid = It can't be done. Without { $servers }, too few servers are left for a majority. So every majority includes a server of the first group.
+overlap-cannot-avoid = It can't be done. Without { $servers }, too few servers are left for a majority, so every majority includes a server from the first group.
 overlap-in-given = in the first group
 overlap-in-both = in both
 overlap-vote = { $grants ->
@@ -274,11 +274,11 @@ overlap-survives = { $count ->
 }
 overlap-always = Any two majorities of a cluster share a server
 overlap-shared-votes = { $wins ->
-    [yes] { $server } is in both groups, but grants its vote: { $candidate } gets a majority.
-   *[no] { $server } is in both groups, and denies its vote: { $candidate } loses.
+    [yes] { $server } is in both groups but grants its vote, so { $candidate } gets a majority.
+   *[no] { $server } is in both groups and denies its vote, so { $candidate } loses.
 }
 overlap-own-vote = { $candidate } votes for itself, so pick it too.
-overlap-loses = { $candidate } gets no majority from these servers.
+overlap-loses = { $candidate } doesn't get a majority from these servers.
 overlap-avoids = { $candidate } gets a majority without any vote from the first group.
 overlap-compares = { $grants ->
     [yes] { $candidate }'s log (term { $term }, index { $index }) is at least as up to date as { $voter }'s (term { $own_term }, index { $own_index })
@@ -319,13 +319,13 @@ log-needs = on { $have } of { $of }, needs { $needs }
 log-needs-entry = entry { $index } { $words }
 log-needs-replies = on { $have } of { $of }, awaiting replies
 log-needs-joint = on { $old } of { $olds } old, { $new } of { $news } new
-log-needs-term = entry { $index } waits for one of term { $term }
+log-needs-term = entry { $index } waits for a term { $term } entry
 log-disk-lost = disk lost
 log-snapshot = snapshot
 log-snapshot-about = { $server }: a snapshot replaces the log up to entry { $index }
 log-entry = { $server }, index { $index }: { $entry }, term { $term }; { $state ->
     [committed] committed
-    [forgotten] committed, but this server has not known that since it crashed
+    [forgotten] committed, but this server lost its commitIndex in a crash
     [committedNotDurable] committed, but not yet on this server's disk
     [durable] not known to be committed
    *[notDurable] not on disk yet, so a crash would lose it
@@ -361,11 +361,11 @@ tape-scale = { $by ->
     [time] Scale: time
    *[events] Scale: events
 }
-tape-scale-about = Switch the scale between time and events. In manual mode time stands still, so the timeline moves only on the event scale.
+tape-scale-about = Switch the scale between time and events. Time stands still in manual mode, so the timeline then moves only if you use the event scale.
 tape-follow = Follow
 tape-follow-about = Keep the current moment in view
 tape-moment = Position in the run
-tape-keys = Left and Right move by one event, Page Up and Page Down by one commit, Home and End to the start and the end. Plus and minus zoom; Shift with Left or Right scrolls the timeline.
+tape-keys = Left and Right move by one event, and Page Up and Page Down move by one commit. Home and End jump to the start and the end. Plus and minus zoom, and Shift with Left or Right scrolls the timeline.
 
 tape-jumps = Jump to
 tape-jump = { $what ->
@@ -524,7 +524,7 @@ page-live-no-leader = { $index ->
 
 page-controls = Controls
 page-speed = Speed and timeline
-page-speed-hint = Simulated time since the start. Choose the speed, or open the timeline
+page-speed-hint = The simulated time since the run began. Click to choose the speed or open the timeline
 page-speed-slider = Speed
 page-network = Network
 page-network-hint = Lose or delay messages
@@ -549,8 +549,8 @@ page-send-at-about = { $is_default ->
 page-divider = Width of the tools
 page-keys = Help
 page-keys-list = Keys
-page-help = Several servers keep copies of the same data. They elect a leader, which puts all writes in a single order, and they keep working as long as a majority of them are up and connected. This is the Raft consensus algorithm, and Wavetank shows real runs of it.
-page-help-sources = §5.2 is a section of the Raft paper by Diego Ongaro and John Ousterhout, and D3.4 is a section of Ongaro's dissertation.
+page-help = Several servers keep copies of the same data. They elect a leader, which puts all writes in a single order, and they keep working as long as a majority of them are up and connected. This is the Raft consensus algorithm, and Wavetank lets you watch it run.
+page-help-sources = A reference such as §5.2 points to a section of the Raft paper by Diego Ongaro and John Ousterhout. A reference such as D3.4 points to a section of Ongaro's dissertation.
 page-help-manual = In the manual
 page-help-link = { $to ->
     [paper] The Raft paper
@@ -560,8 +560,8 @@ page-help-link = { $to ->
 page-help-learn = Lessons
 page-help-legend = What the symbols mean
 page-keys-single = Single-key shortcuts
-page-keys-about = What you type goes to the write field. Digits, and letters with Alt (Option on a Mac), are shortcuts while Tools is open. Tab and Enter also work on servers and buttons. Messages are listed under Cluster, State.
-page-keys-raftscope = RaftScope's letters work here with Alt, but timers cannot be spread or aligned: Alt T fires the next election timer instead, and Alt A fires the next two.
+page-keys-about = Whatever you type goes into the write field. While Tools is open, you can use digits as shortcuts, as well as letters with Alt (Option on a Mac). Tab and Enter also work on servers and buttons. You can find a list of messages under Cluster, State.
+page-keys-raftscope = RaftScope's letter shortcuts work here if you hold Alt, but you can't spread out or align the timers. Instead, Alt T fires the next election timer and Alt A fires the next two.
 page-keys-tape = { $does ->
     [main] in an example, a lesson or the game: press the main button; the left arrow goes back
     [row] in a row of buttons: previous or next button; Tab: next row
@@ -580,9 +580,9 @@ page-status-code = the server returned { $code }
 
 run-nothing-happens = Nothing more will happen on its own. Fire a timer, deliver a message, or bring a stopped server back.
 run-nothing-new = Nothing new happened in { $time }.
-run-full = This run has reached its maximum length. Restart it, or go back and branch.
+run-full = This run has reached its maximum length. Restart it, or go back in time and start a new branch.
 run-too-many-actions = This run has reached the maximum of { $most } actions. Save it and start a new one.
-run-moment-too-far = That moment lies beyond { $most } events, the maximum length of a run.
+run-moment-too-far = That moment lies beyond { $most } events, which is the maximum length of a run.
 run-none-after = { $what ->
     [event] No later event found.
     [message] No later message found.
@@ -603,12 +603,12 @@ run-none-before = { $what ->
     [deletion] No earlier deletion of a log entry.
    *[violation] No earlier violation.
 }
-run-before-action = You are just before your last action. Play repeats it; any other action starts a new branch.
+run-before-action = You are just before your last action. Press Play to repeat it, or do something else to start a new branch.
 run-undone = Undone. The run is back at the moment before that action.
 run-nothing-to-undo = Nothing to undo.
 
 run-branched = You are now on a new branch. The original is ‘{ $from }’ under Runs, Branches.
-run-branches-full = This run has reached the limit of { $most } branches, so each new branch replaces an old one, unnamed ones first. ‘Undo the last change here’ under Runs, Branches restores the replaced branch.
+run-branches-full = This run has reached the limit of { $most } branches, so each new branch replaces an old one, starting with unnamed branches. To restore the replaced branch, press ‘Undo the last change here’ under Runs, Branches.
 # In a branch's name: when it began.
 run-at-start = at the start
 run-earlier = seed { $seed }, { $actions ->
@@ -624,38 +624,38 @@ run-cited = { $is_cited ->
 }
 run-rule-decides = { $what }. Here the rule ‘{ $rule }’ decides: { $why }.
 run-repair-refused-nothing = { $held ->
-    [yes] The whole run was replayed. No rule that you turned on blocked anything, and all properties hold: the run takes a different course.
-   *[no] The whole run was replayed. No rule that you turned on blocked anything, yet a property is violated: the cause is something else.
+    [yes] The whole run was replayed. None of the rules that you turned on blocked anything, but the run took a different course and all properties hold.
+   *[no] The whole run was replayed. None of the rules that you turned on blocked anything, and a property is still violated, so the violation has another cause.
 }
 
 run-from-link = Shared run. Your changes stay on this computer.
 run-link-note = The sender wrote: ‘{ $note }’
-run-other-site = A run has to be on the same site as this page. Download it, and drop the file here.
+run-other-site = A run has to be on the same site as this page. Download the run and drop the file here.
 run-link-not-opened = The link could not be opened. { $why }
 run-cannot-pack = This browser is too old to pack a run into a link. Save the run as a file instead.
 run-not-saved = The browser did not save the file. Allow downloads and try again.
 
 run-failure = Wavetank has crashed
-run-failure-about = This is a bug in the page, not in Raft, and it is not your fault. Your run is not lost: reload the page to continue it. If that fails too, a new run starts and this one stays in the Runs list. To be safe, save the run as a file.
+run-failure-about = This is a bug in the page, not in Raft, and it is not your fault. Your run is not lost, and you can reload the page to continue it. If the page crashes again, a new run starts and the old run stays in the Runs list. To be safe, save the run as a file.
 run-save = Save the run
 run-reload = Reload the page
 
 run-restored = Your run was restored and is paused.
 run-copied = This run is open in another tab, so this tab continues with a copy, ‘{ $name }’.
 run-taken-over = Another tab has continued this run, so this tab continues with a copy, ‘{ $name }’.
-run-copy-of-earlier = The original, made by an earlier version, stays in the Runs list. You are now working on a copy, ‘{ $name }’.
-run-differs-protected = { $difference } The saved run stays unchanged in the Runs list; continuing here makes a copy.
+run-copy-of-earlier = The original run was made by an earlier version of Wavetank and stays in the Runs list. You are now working on a copy, ‘{ $name }’.
+run-differs-protected = { $difference } The saved run stays unchanged in the Runs list. If you continue here, you will be working on a copy.
 run-made-room = The oldest unnamed runs were deleted to make room. To keep a run, name it in the Runs list.
-run-failed-again = The run in this tab crashed the page again, so this is a new one. You can still save the old run as a file from the Runs list.
+run-failed-again = The run in this tab crashed the page again, so a new run has started. You can still save the old run as a file from the Runs list.
 run-gone-from-tab = The run in this tab is no longer in the browser's storage.
 run-unreadable-in-tab = The run in this tab cannot be opened again. { $why }
 run-gone = This run no longer exists. Another tab may have deleted it.
-run-restoring-slowly = The browser's storage is slow, so this is a new run. Your earlier run opens when the storage answers, unless you act in this one.
+run-restoring-slowly = The browser's storage is slow, so a new run has started. Your earlier run will open as soon as it has loaded, unless you do something in the new run first.
 run-restored-to-list = Your earlier run is in the Runs list.
-run-storing-slowly = The browser's storage is slow, and the Runs list has to wait for it. You can also save this run as a file.
+run-storing-slowly = The browser's storage is slow, so the Runs list may take a while to update. You can also save this run as a file.
 run-storage = { $trouble ->
-    [denied] This browser does not allow the page to store data, so runs are not kept. Save this one as a file before you close the tab.
-    [full] The browser's storage is full, so runs are no longer kept. Delete some in the Runs list, or save this one as a file.
+    [denied] This browser does not allow the page to store data, so runs are not kept. Save this run as a file before you close the tab.
+    [full] The browser's storage is full, so runs are no longer kept. Delete some runs from the Runs list, or save this run as a file.
    *[taken] This run is now open in another tab.
 }
 
@@ -708,14 +708,14 @@ run-search-memory = Not within { $steps } { $steps ->
 }. Memory ran out after { $states } { $states ->
     [one] state
    *[other] states
-}: allow more memory.
+}. Allow more memory to search further.
 run-search-memory-or = Not within { $steps } { $steps ->
     [one] move
    *[other] moves
 }. Memory ran out after { $states } { $states ->
     [one] state
    *[other] states
-}: allow more memory, or lower the limits for { $bounds }.
+}. To search further, allow more memory or lower the limits for { $bounds }.
 run-hunt-violated = { $property } is already violated here. Go back to a moment before the violation. If a rule is off, you can also turn it on and replay the run.
 run-search-bound = { $bound ->
     [terms] new terms
@@ -754,20 +754,20 @@ export-about = { $what ->
     [stage] The servers and the messages in flight.
     [logs] The log of each server.
     [stage-and-logs] The stage, with the log of each server below it.
-    [space-time-diagram] The view Messages as it is shown, or else the latest messages.
+    [space-time-diagram] The Messages view as it appears on screen or, if that view is closed, the latest messages.
     [words] Every event as a sentence, in plain text, from the start of the run.
     [trace] One line of JSON per event, with its decisions, messages and writes.
     [history] Client requests and their results as JSON, for a linearizability checker.
-    [shiviz] Every event with its vector clock. Open it in ShiViz for a space-time diagram.
+    [shiviz] Every event with its vector clock. Open the file in ShiViz to see a space-time diagram.
     [perfetto] Roles, messages and events on a timeline. Open it in Perfetto (ui.perfetto.dev) or chrome://tracing.
     [mermaid] The last { $lines } messages and role changes as a sequence diagram, for Markdown files.
     [plantuml] The last { $lines } messages and role changes as a sequence diagram.
-    [jepsen] Client requests and their results in EDN, for Jepsen's checkers. Keys with append or increment are left out.
-    [porcupine] Client requests and their results as JSON, for Porcupine's key-value model. Keys with compare-and-set or increment are left out.
-    [etcd] The trace that etcd's Raft library writes for its TLA+ specification. PreVote, leadership transfer and ReadIndex are not in it.
+    [jepsen] Client requests and their results in EDN, for Jepsen's checkers. A key is left out if any request appends to it or increments it.
+    [porcupine] Client requests and their results as JSON, for Porcupine's key-value model. A key is left out if any request uses compare-and-set or increment on it.
+    [etcd] The trace that etcd's Raft library writes for its TLA+ specification. It doesn't include PreVote, leadership transfer or ReadIndex.
     [itf] The state after each change, for Apalache and Quint, with the main variables of Ongaro's raft.tla.
-    [tlc] The same states in TLC's JSON, to check your own TLA+ formulas on a run.
-    [tla] With this module, TLC checks whether Ongaro's raft.tla allows the run. The run must use the option ‘paper’ and must not begin with a given state.
+    [tlc] The state after each change, in TLC's JSON format. Use it to check your own TLA+ formulas on a run.
+    [tla] A module with which TLC can check whether Ongaro's raft.tla allows the run. The run must use the ‘paper’ option and must not begin with a given state.
    *[recording] Everything needed to replay the run, on this page or on the command line.
 }
 export-preview = Export preview: { $what }
@@ -793,7 +793,7 @@ export-from = From index
 export-to = To index
 export-index-free = automatic
 export-columns-most = One picture holds up to { $most } columns. Showing { $first } to { $last }.
-export-columns-there = The range must go from low to high, within 1 to { $known }. Showing { $first } to { $last }.
+export-columns-there = The range must go from low to high and lie between 1 and { $known }. Showing { $first } to { $last }.
 export-no-entries = no entries
 # Beside a log: "term 3, leader".
 export-note = term { $term }, { $state }
@@ -817,7 +817,7 @@ export-too-long-to-copy = The export is { $size } MB, but the limit for copying 
 export-no-clipboard = The browser did not allow access to the clipboard. Save the file instead.
 export-no-picture = The browser could not create the picture. Try again, or choose SVG.
 export-no-room = The browser has no room left for the file. Free some space and try again.
-export-too-long = The file would exceed { $megabytes } MB, the limit for exports in the browser. The export stopped at { $reached }; the run ends at { $end }. Save the run and export it on the command line, which has no such limit: wavetank export.
+export-too-long = The file would exceed { $megabytes } MB, the limit for exports in the browser. The export stopped at { $reached }, but the run ends at { $end }. Save the run and export it with ‘wavetank export’ on the command line, which has no such limit.
 
 page-hands = Cluster
 page-show = Steps
@@ -855,12 +855,12 @@ page-tip = { $tip ->
     [write] Already know Raft? Type x = 1 and press Enter.
     [crash] Now crash the leader. Can the others elect a new one?
     [partition] Draw a line through the network, or press ‘Partition’. Which side can still commit?
-    [leaders] Keep the leader cut off, and wait. Can there be two leaders?
+    [leaders] Keep the leader cut off and wait. Can there be two leaders?
     [write-old] Send a write on { $server }'s side. Can the old leader commit it?
-    [write-new] Now send a write on { $server }'s side. Does that one commit?
-    [write-again] Send another write. What happens to the entries that wait?
+    [write-new] Now send a write on { $server }'s side. Is this write committed?
+    [write-again] Send another write. What happens to the waiting entries?
     [heal] Now press ‘Heal’. What happens to the logs?
-    [restart] Select a crashed server, and restart it. How many does Raft need?
+    [restart] Select a crashed server and restart it. How many does Raft need?
     [game] Could you make a cluster lose a confirmed write?
     [back] Drag the bar below to go back in time.
    *[why] Press ‘Why?’ to see the reason for a decision.
