@@ -18,8 +18,8 @@ act-step-back-hint = Go back to the previous sentence
 act-at-start = this is the start of the run
 act-next-event = Next event
 act-step-key = Pause, then run exactly one event
-act-previous-step-hint = Go to the previous step that an address can name
-act-next-step-hint = Go to the next step that an address can name
+act-previous-step-hint = Go to the previous step that you can link to
+act-next-step-hint = Go to the next step that you can link to
 act-no-next-step = this is the last step
 act-present = { $on ->
     [yes] End
@@ -29,7 +29,7 @@ act-present-hint = { $on ->
     [yes] Return to the full page
    *[no] Show only the stage and the logs, in large type for an audience
 }
-act-present-key = Present: stage and logs in large type; arrow keys step
+act-present-key = Present the stage and logs in large type; step with the arrow keys
 act-back-key = Pause, then go back one event
 act-undo-key = Go back to just before the last action
 act-undo-action-hint = Remove your last action
@@ -46,7 +46,7 @@ act-faster-key = Play faster
 
 act-ask-key = Send a small client request, such as x=1
 act-crash-leader = Crash leader
-act-crash-leader-hint = Stop the leader at once, and see whether the others elect a new one
+act-crash-leader-hint = Stop the leader immediately and see whether the others elect a new one
 act-restart-leader-key = Crash the leader and restart it
 act-bring-all-back = Restart servers
 act-bring-all-back-key = Restart or resume all stopped servers
@@ -72,13 +72,13 @@ act-faults = { $level ->
 }
 act-faults-spoken = Random faults: { $level }
 act-faults-hint = { $level ->
-    [swell] Delay messages, lose a few, and cut a link now and then
-    [storm] Delay, lose and duplicate messages, crash and pause servers, and partition the network
-    [nightmare] Lose about one message in seven, crash leaders, pause servers, stall disks, and partition the network
-   *[calm] Return to the default network and disks, and stop the faults of the other levels
+    [swell] Delay messages, drop a few, and cut a link now and then
+    [storm] Delay, drop and duplicate messages, crash and pause servers, and partition the network
+    [nightmare] Drop about one message in seven, crash leaders, pause servers, stall disks, and partition the network
+   *[calm] Return to the default network and disks, and stop the random faults
 }
 act-manual = Manual mode
-act-manual-hint = Freeze time: nothing happens until you click a message to deliver it, or fire a timer
+act-manual-hint = Freeze time: nothing happens until you click a message to deliver it or fire a timer
 act-manual-key = Turn manual mode on or off
 
 ## Members
@@ -108,9 +108,9 @@ act-promote-hint = Give this server a vote; if catch-up rounds are on, it has to
 act-remove = Remove
 act-remove-hint = Remove this server from the cluster (D4.1)
 # Notices: what the page did before a membership change.
-act-committed-first = { $server } committed a no-op first: a leader needs an entry of its own term to change members.
-act-waited-first = The cluster ran on until a leader could take the change.
-act-stopped-first = { $server } was stopped, or it would keep starting elections.
+act-committed-first = { $server } committed a no-op first: a leader has to commit an entry from its own term before it can change the membership.
+act-waited-first = The cluster kept running until a leader was ready to accept the change.
+act-stopped-first = { $server } was stopped because it would otherwise keep starting elections.
 # A notice: the server runs, but the leader has not added it.
 act-waits-outside = { $learner ->
     [yes] { $server } is running but is not a member yet: { $why }. To try again, select { $server } and choose ‘Add as non-voting member’.
@@ -121,12 +121,12 @@ act-waits-outside = { $learner ->
 
 act-select-key = Select a server
 act-crash = Crash
-act-crash-hint = Stop this server at once; it loses everything that is not yet on its disk
+act-crash-hint = Stop this server immediately; it loses everything that is not yet on its disk
 act-crash-key = Crash or restart the selected server
 act-restart = Restart
 act-restart-hint = Restart this server from the data on its disk
 act-pause-server = Pause
-act-pause-server-hint = Freeze the process; its memory is kept
+act-pause-server-hint = Freeze the process without losing what is in its memory
 act-pause-server-key = Pause or resume the selected server
 act-resume-server = Resume
 act-resume-server-hint = Let the process continue; it then handles the messages that arrived while it was paused
@@ -140,36 +140,36 @@ act-fire-hint = { $leads ->
 }
 act-fire-key = Fire the selected server's timer, or else the next election timer
 act-next-timeout-key = Fire the next election timer
-act-two-timeouts-key = Fire the next two election timers at once, which may split the vote
+act-two-timeouts-key = Fire the next two election timers at the same time, which may split the vote
 act-no-timer = no election timer is running
 act-step-down = Step down
 act-step-down-hint = Make this server a follower in its current term
 act-ask-server = Send client request to { $server }
 act-ask-server-hint = Make the client try { $server } first, whether or not it is the leader
 act-write-here = Write here
-act-write-here-hint = The client at this server sends the write in the field
+act-write-here-hint = Make this server's client send the write that you typed in the field
 act-read-here = Read here
-act-read-here-hint = The client at this server reads through Raft: the key in the field, or else the one written last
+act-read-here-hint = Make this server's client read a key through Raft: the key in the field, or else the key that was written last
 act-read-memory = Read without Raft
-act-read-memory-hint = This server answers a read without asking the others, so the value may be stale
-act-not-a-write = The field holds a read. Press ‘Read here’, or type a write such as x = 1.
+act-read-memory-hint = Make this server answer a read without asking the others, so the value may be stale
+act-not-a-write = The field contains a read. Press ‘Read here’, or type a write such as x = 1.
 act-not-proposed = A leader can append only a write, such as x = 1.
 act-propose = Append a write
 act-propose-hint = Append a write from a client that does not wait for a reply
 act-elect = Make it leader…
-act-elect-hint = Let it start an election, and choose who is asked
+act-elect-hint = Start an election at this server, and choose which servers it asks for votes
 act-replicate = Copy its log to…
-act-replicate-hint = Choose the followers that get its entries
-act-what-if-hint = Stage a story of your own, line by line
-act-what-if-here-hint = Stop time here, and decide what happens next
+act-replicate-hint = Choose which followers receive this server's entries
+act-what-if-hint = Write your own scenario, line by line
+act-what-if-here-hint = Stop time here and decide what happens next
 act-split-vote = Split the vote
-act-split-vote-hint = Let several servers start an election in the same term, so that none wins
+act-split-vote-hint = Let several servers start an election in the same term so that none of them wins
 act-crash-before-answer = Commit and crash
 act-crash-before-answer-hint = Let the leader commit the client's request and crash before the client gets its answer
 act-retry-request = Client retries
 act-retry-request-hint = Let the waiting client time out and send its request again
 act-let-time-run = Let time run
-act-let-time-run-hint = Lose the waiting messages, and let the cluster go on by itself
+act-let-time-run-hint = Drop the waiting messages and let the cluster run by itself
 act-no-script = no script is open
 act-snapshot = Take snapshot
 act-snapshot-hint = Replace the applied part of this server's log with a snapshot (§7)
@@ -177,11 +177,11 @@ act-snapshot-key = Take a snapshot on the selected server
 act-tear = Interrupt write
 act-tear-hint = Crash this server in the middle of its current disk write; Raft tolerates this if a checksum reveals the incomplete entry (D3.8)
 act-slow-clock = Slow down clock
-act-slow-clock-hint = Make this server's clock run slow, so that its next timers last longer; this is safe unless leases are on
+act-slow-clock-hint = Make this server's clock run slow, so that the timers it sets from now on last longer; this is safe unless leases are on
 act-exact-clock = Correct clock
-act-exact-clock-hint = Make this server's clock run at the normal rate, starting with its next timers
+act-exact-clock-hint = Make this server's clock run at the normal rate, starting with the next timer it sets
 act-fast-clock = Speed up clock
-act-fast-clock-hint = Make this server's clock run fast, so that its next timers expire sooner; this is safe unless leases are on
+act-fast-clock-hint = Make this server's clock run fast, so that the timers it sets from now on expire sooner; this is safe unless leases are on
 act-cut-off = Cut off
 act-cut-off-hint = Cut all links between this server and the other servers
 act-change-side = Move across the wall
@@ -212,7 +212,7 @@ act-lying-disk-hint = Make this disk report writes as complete before they are; 
 act-next-message-key = Select the next message
 act-previous-message-key = Select the previous message
 act-deliver = Deliver now
-act-deliver-hint = Deliver this message at once
+act-deliver-hint = Deliver this message immediately
 act-deliver-key = Deliver the selected message now
 act-drop = Drop
 act-drop-hint = Drop this message; it never arrives
@@ -234,7 +234,7 @@ act-mend-way-hint = Let messages from { $from } to { $to } through again
 act-send = Send request to { $to }
 act-send-hint = Send the next request now, such as RequestVote from a candidate or AppendEntries with the missing entries from a leader
 act-send-heartbeat = Send heartbeat to { $to }
-act-send-heartbeat-hint = Send AppendEntries without entries, even if the follower lacks some; the request still carries leaderCommit, and the follower still checks prevLogIndex and prevLogTerm
+act-send-heartbeat-hint = Send AppendEntries without entries, even if the follower is missing some; the request still carries leaderCommit, and the follower still checks prevLogIndex and prevLogTerm
 act-no-message = There are no messages in flight.
 
 ## The page
@@ -248,7 +248,7 @@ act-reset-hint = Start this run again from the beginning, with the same seed ({ 
 act-new-seed = New run
 act-new-seed-hint = Start a new run with a new seed, which changes timeouts and delays
 act-console-key = Open the console
-act-show-examples-hint = Step through figures of the paper and bugs from real systems
+act-show-examples-hint = Step through figures from the paper and bugs from real systems
 act-tools = Tools
 act-tools-hint = Show or hide events, settings, faults, rules, search, the console and runs
 act-ring = Ring
@@ -279,7 +279,7 @@ act-theme-hint = { $next ->
     [contrast] Switch to high contrast
    *[system] Use your system's theme
 }
-act-keys-hint = The manual for this screen, and the keyboard shortcuts
+act-keys-hint = Show the manual for this screen and the keyboard shortcuts
 act-keys-key = Show this help
 act-close-key = Clear the selection, or close the panel
 

@@ -71,7 +71,7 @@ deed-timer = { $timer ->
    *[catchUp] catch-up
 }
 deed-step-down = { $by ->
-    [done] { $server } is made to step down
+    [done] { $server } is forced to step down
    *[ask] make { $server } step down
 }
 deed-send = { $by ->
@@ -102,7 +102,7 @@ deed-duplicate = { $by ->
     [done] A message from { $from } to { $to } is duplicated
    *[ask] duplicate a message from { $from } to { $to }
 }
-deed-client-retries = { $client }'s timer is made to run out
+deed-client-retries = { $client } is forced to time out
 deed-set-link = { $by ->
     [done] Messages from { $from } to { $to } now take { $latency }
    *[ask] make messages from { $from } to { $to } take { $latency }
@@ -125,7 +125,7 @@ deed-options = { $by ->
     [done] The options change
    *[ask] change the options
 }
-deed-options-set = The options change: now { $options }
+deed-options-set = The options change so that { $options }
 deed-option-value = ‘{ $option }’ is { $value }
 deed-rules-on = { $by ->
     [done] All rules are on again
@@ -237,9 +237,9 @@ deed-lost = { $one ->
    *[no] Entries { $from }–{ $to } were not on disk yet and are lost
 }
 deed-lost-vote = Its latest term or vote was not on disk yet and is lost
-deed-led = It was the leader of term { $term }
+deed-led = It was the leader for term { $term }
 # `state` lists what it has: term, vote, entries.
-deed-restarted = It is a follower, and from its disk it recovers { $state }
+deed-restarted = It starts as a follower with what was on its disk: { $state }
 deed-state-term = term { $term }
 deed-state-vote = { $itself ->
     [yes] its vote for itself
@@ -251,7 +251,7 @@ deed-state-entries = { $count ->
     [one] 1 log entry
    *[other] { $count } log entries
 }
-deed-torn-removed = It removes an incomplete entry that the checksum revealed at the end of its log
+deed-torn-removed = A checksum reveals an incomplete entry at the end of its log, so the server removes that entry
 deed-vote-waits = Since a leader may still hold a lease, it will deny vote requests for one minimum election timeout
 deed-torn = { $index ->
     [0] Its disk has at most part of the first entry
@@ -262,13 +262,13 @@ deed-resumed = It now handles any messages that arrived in the meantime
 deed-booted = Its disk is empty and it does not belong to a cluster yet, so it waits to be added
 deed-snapshot-taken = The snapshot covers the log up to entry { $index }, and those entries are removed from the log once the snapshot is on disk
 deed-leases-depend = Raft's safety does not depend on clocks, but leases do
-deed-stalled = Anything that depends on a write waits, and a crash in the meantime loses the write
+deed-stalled = Anything that depends on a disk write has to wait, and the write is lost if the server crashes in the meantime
 deed-unheard = { $to } no longer receives messages from { $from }
 deed-heard = { $to } can receive messages from { $from } again
 deed-cut-both = The link between { $a } and { $b } is now cut in both directions
-deed-unheard-both = Neither receives messages from the other
+deed-unheard-both = Neither server receives messages from the other
 deed-restore-both = The link between { $a } and { $b } works in both directions again
-deed-heard-both = Each can receive messages from the other
+deed-heard-both = Each server can receive messages from the other
 deed-links-left = { $some ->
     [yes] Remaining links: { $links }
    *[no] No links remain
@@ -294,10 +294,10 @@ deed-in-force = { $how ->
     [committed] It takes effect once it is committed
     [catchUp] It takes effect immediately. { $server } receives the log and becomes a voter once it has caught up
     [joint] It takes effect immediately. Until it is committed, majorities of both the old and the new voters are required
-    [manual] It takes effect immediately. Until the cluster leaves it, majorities of both the old and the new voters are required
+    [manual] It takes effect immediately. Until the cluster leaves joint consensus, majorities of both the old and the new voters are required
     [stepsDown] It takes effect immediately, and { $server } steps down
-    [counted] It takes effect immediately. { $server } leads until the configuration is committed, and still counts itself towards a majority
-    [notCounted] It takes effect immediately. { $server } leads until the configuration is committed, but no longer counts itself towards a majority
+    [counted] It takes effect immediately. { $server } remains leader until the configuration is committed, and it still counts itself towards a majority
+    [notCounted] It takes effect immediately. { $server } remains leader until the configuration is committed, but it no longer counts itself towards a majority
    *[now] It takes effect immediately
 }
 deed-stays-learner = { $server } remains a non-voting member, even after it has caught up
@@ -305,7 +305,7 @@ deed-catches-up = { $server } becomes a voter once it has caught up
 deed-catch-up = The new servers become voters once they have caught up
 deed-takes-over = { $caught_up ->
     [yes] { $leader } stops accepting commands and sends TimeoutNow to { $to }
-   *[no] { $leader } stops accepting commands and first sends { $to } any entries it lacks
+   *[no] { $leader } stops accepting commands and first sends { $to } any entries that { $to } is missing
 }
 
 # Load by background clients. `mix` is a list of shares, `keys` the keys.
@@ -386,36 +386,36 @@ deed-submitted-later = { $client } will send { $command } after its current requ
 deed-submitted-later-to = { $client } will send { $command } to { $server } after its current request
 deed-submitted-when-able = { $client } will send { $command } as soon as it can
 deed-cannot-connect = { $client } cannot connect: { $server } is down
-deed-cannot-follow = { $client } cannot reach { $leader }. It waits briefly, and asks its own server again
+deed-cannot-follow = { $client } cannot reach { $leader }. It waits briefly and then asks its own server again
 deed-read-local = { $server } answers { $client }'s { $request } immediately from its own state, which may be stale. It has applied its log up to entry { $applied }
 deed-read-follower = { $waits ->
     [yes] { $server } handles { $client }'s { $request } itself. It will ask { $leader } for a ReadIndex once its disk write finishes
    *[no] { $server } handles { $client }'s { $request } itself and first asks { $leader } for a ReadIndex
 }
 deed-redirects = { $server } redirects { $client } to { $leader }. Only the leader can accept { $command }
-deed-turns-away = { $server } turns { $client } away: it knows of no leader. Only a leader can accept { $command }
+deed-turns-away = { $server } turns { $client } away because it doesn't know of a leader. Only a leader can accept { $command }
 deed-waits-for-transfer = { $server } is transferring its leadership to { $to }, so { $client }'s { $request } waits
 deed-appended = { $sent ->
     [yes] { $server } appends { $command } to its log as entry { $index }. It sends the entry to { $to }
    *[no] { $server } appends { $command } to its log as entry { $index }
 }
 deed-index-asked = { $how ->
-    [deposed] { $follower } asks { $leader } for a ReadIndex in term { $term }, which is newer than { $leader }'s term, so { $leader } becomes a follower
-    [notLeader] { $follower } asks { $leader } for a ReadIndex, but { $leader } does not lead term { $term }
-    [waits] { $follower } asks { $leader } for a ReadIndex. The reply has to wait until { $leader } has committed an entry of its own term
+    [deposed] { $follower } asks { $leader } for a ReadIndex in term { $term }, which is higher than { $leader }'s term, so { $leader } becomes a follower
+    [notLeader] { $follower } asks { $leader } for a ReadIndex, but { $leader } is not the leader for term { $term }
+    [waits] { $follower } asks { $leader } for a ReadIndex. The reply has to wait until { $leader } has committed an entry from its own term
    *[noted] { $follower } asks { $leader } for a ReadIndex. { $leader } records commitIndex { $commit } and checks that it is still the leader
 }
 deed-index-came = { $how ->
     [answers] { $leader } confirms ReadIndex { $index }. { $follower } has applied its log that far and answers the read
     [waits] { $leader } confirms ReadIndex { $index }. { $follower } has applied its log only up to entry { $applied }, so it cannot answer the read yet
     [late] { $follower } receives ReadIndex { $index } from { $leader } but no longer needs it
-   *[none] { $leader } has no ReadIndex for { $follower } because it does not lead term { $term }
+   *[none] { $leader } has no ReadIndex for { $follower } because it is not the leader for term { $term }
 }
 deed-read = { $how ->
-    [lease] { $server } answers { $client }'s read at once. It holds a lease, so it need not check that it still leads
+    [lease] { $server } answers { $client }'s read immediately. It holds a lease, so it doesn't have to check that it is still the leader
     [now] { $server } answers { $client }'s { $request } immediately
-    [ownTerm] { $client }'s { $request } waits until { $server } has committed an entry of its own term
-    [nextRound] { $server } records commitIndex { $commit } for { $client }'s { $request }. After the current round of heartbeats it checks that it is still the leader
+    [ownTerm] { $client }'s { $request } waits until { $server } has committed an entry from its own term
+    [nextRound] { $server } records commitIndex { $commit } for { $client }'s { $request }. After the current round of heartbeats, it will check that it is still the leader
     [noLease] { $server } has no valid lease. It records commitIndex { $commit } for { $client }'s { $request } and checks with { $to } that it is still the leader
    *[round] { $server } records commitIndex { $commit } for { $client }'s { $request } and checks with { $to } that it is still the leader
 }
@@ -435,7 +435,7 @@ deed-told-session = { $server } has opened a session for { $client }, which now 
 deed-outcome = { $outcome ->
     [done] { $client }'s { $command } returned { $output }
     [failed] { $client }'s request { $command } has failed. It was not executed and never will be
-   *[unknown] { $client } gives up on { $command } without knowing the outcome. It may have been executed, may still be, or may never be
+   *[unknown] { $client } gives up on { $command } without knowing the outcome. The command may have been executed already, may be executed later, or may never be executed
 }
 deed-woke-asks = { $timed_out ->
     [yes] { $client } times out and retries with { $server }

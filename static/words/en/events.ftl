@@ -33,20 +33,20 @@ event-abandons-candidacy = gives up its candidacy
 event-abandons-pre-vote = gives up its PreVote
 # $does is one of the three clauses above.
 event-for-higher-term = { $does }: term { $term } has begun
-event-for-older-leader = { $does } (it follows { $leader }, the leader of the older term { $term })
+event-for-older-leader = { $does } (it follows { $leader }, the leader for the lower term { $term })
 
 ## Terms
 
 event-higher-term = { $then ->
     [leader] { $to } steps down: it learns from { $from } that term { $term } has begun
-    [candidate] { $to } gives up its candidacy: it learns of term { $term } from { $from }
-    [pre-candidate] { $to } gives up its PreVote: it learns of term { $term } from { $from }
+    [candidate] { $to } gives up its candidacy: it learns about term { $term } from { $from }
+    [pre-candidate] { $to } gives up its PreVote: it learns about term { $term } from { $from }
     [follower] { $to } learns from { $from } that term { $term } has begun
    *[keeps-role] { $to } adopts term { $term } from { $from }'s reply, but keeps its role
 }
 # $request is the name of a request, such as AppendEntries.
 event-stale-reply = { $to } ignores { $from }'s { $request } reply: the reply answers a request from term { $asked }, and { $to } is now in term { $term }
-event-leads-on = { $to } receives { $from }'s { $request } from the higher term { $term }. It adopts that term, but does not reply and remains leader. In correct Raft, it would step down
+event-leads-on = { $to } receives { $from }'s { $request } from the higher term { $term }. It adopts that term but does not reply, and it remains leader. In correct Raft, it would step down
 event-two-leaders = { $same ->
     [yes] { $to } receives { $from }'s { $request } from term { $term }, in which it is also leader. Nothing changes. In correct Raft, no term has two leaders
    *[no] { $to } receives { $from }'s { $request } from term { $sent }, but is itself leader in term { $term }. Nothing changes. In correct Raft, it would reject the request
@@ -87,7 +87,7 @@ event-no-majority-yet = { $pre ->
 }. { $why ->
     [waits] It repeats its request once its term and vote are on disk
     [alone] Its own vote is not on disk yet
-   *[answered] All other voters have replied, so it does not ask again
+   *[answered] All the other voters have replied, so it does not ask again
 }
 
 ## Votes
@@ -125,15 +125,15 @@ event-wins = { $majority ->
 }
 event-wins-somehow = { $candidate } has enough votes and becomes leader in term { $term }
 # Stands in the story for an election without a winner.
-event-candidates = { $candidates } compete to lead term { $term }
+event-candidates = { $candidates } compete to become leader in term { $term }
 event-would-win = { $majority ->
     [yes] { $candidate } wins the PreVote round with { $share }: { $voters }
    *[no] { $candidate } ends the PreVote round with only { $share }: { $voters }
 }
 event-would-win-somehow = { $candidate } has enough PreVotes
 event-majority-of-answers = That is a majority of the servers that have replied: { $answered }
-event-stale-votes = This count includes { $voters }, which voted in an older term
-event-votes-counted-twice = With duplicates, that counts as { $counted } votes
+event-stale-votes = This count includes { $voters }, which voted in a lower term
+event-votes-counted-twice = Because duplicates are counted, the total is { $counted } votes
 
 event-vote-without-effect = { $granted ->
     [yes] { $voter }'s vote has no effect
@@ -147,8 +147,8 @@ event-vote-refused = { $candidate } learns that { $voter } denied its vote reque
 event-vote-counted = { $candidate } receives { $voter }'s vote. In term { $term } it has the { $votes ->
     [one] vote
    *[other] votes
-} of { $voters } ({ $share }), not yet a majority
-event-vote-not-all = { $candidate } receives { $voter }'s vote. In term { $term } it has the votes of { $voters } ({ $share }), but with an empty log it needs every vote
+} of { $voters } ({ $share }), which is not yet a majority
+event-vote-not-all = { $candidate } receives { $voter }'s vote. In term { $term } it has the votes of { $voters } ({ $share }), but it needs every vote because its log is empty
 event-vote-received = { $candidate } receives { $voter }'s vote, but does not have enough votes in term { $term } yet
 
 event-grants-pre-vote = { $voter } grants { $candidate } a PreVote for term { $term }, which does not change { $voter }'s own state
@@ -175,7 +175,7 @@ event-rejects-old-append = { $to } rejects { $from }'s AppendEntries from term {
 event-rejects-append = rejects { $from }'s AppendEntries: { $why }
 event-hears-leader = { $new ->
     [yes] now follows { $from }
-   *[no] resets its election timer on { $from }'s heartbeat
+   *[no] receives { $from }'s heartbeat and resets its election timer
 }
 event-learns-commit = { $one ->
     [yes] learns from { $leader } that { $entries } is committed
@@ -195,7 +195,7 @@ event-entries = { $fate ->
 # Why an AppendEntries is rejected; "it" is the follower.
 event-log-too-short = { $last ->
     [0] its log is empty. It has no entry at prevLogIndex { $prev }
-   *[other] it lacks entry { $prev }. The request has prevLogIndex { $prev }, but the log ends at entry { $last }
+   *[other] it doesn't have entry { $prev }. The request has prevLogIndex { $prev }, but the log ends at entry { $last }
 }
 event-other-term = its entry { $prev } is from term { $own }, not { $leaders }. The request has prevLogIndex { $prev } and prevLogTerm { $leaders }
 
@@ -210,7 +210,7 @@ event-hint-short = { $follower } rejected { $leader }'s AppendEntries, so { $lea
 event-hint-term = { $follower } rejected { $leader }'s AppendEntries, so { $leader } lowers nextIndex for { $follower } and tries again. { $follower }'s hint was that its entries from term { $term } begin at index { $index }, so { $leader } can go back to that index, or to just after its own entries from that term
 event-append-rejected = { $leader } learns that { $follower } rejected its AppendEntries
 event-leads-no-more = { $follower }'s { $request } reply has no effect: { $leader } is no longer leader
-event-stale-refusal = { $follower } rejected a request from { $leader } because the request had an older term. That says nothing about { $follower }'s log
+event-stale-refusal = { $follower } rejected a request from { $leader } because the request had a lower term. The rejection says nothing about { $follower }'s log
 
 ## Commits
 
@@ -232,18 +232,18 @@ event-commits-no-old-term = { $leader } commits nothing yet, although { $followe
 event-rejects-snapshot = { $to } rejects { $from }'s snapshot up to entry { $upto }: it was sent in term { $sent }, and { $to } is already in term { $term }
 # Clauses about the follower.
 event-receives-snapshot = receives { $from }'s snapshot up to entry { $upto }
-event-ignores-snapshot = ignores the snapshot because commitIndex already covers it
+event-ignores-snapshot = ignores the snapshot because its commitIndex already covers every entry in the snapshot
 event-receives-piece = receives bytes { $first_byte }–{ $last_byte } of { $from }'s snapshot up to entry { $upto }
 event-asks-for-rest = asks for the rest
 event-installs-snapshot = replaces its state machine with { $from }'s snapshot up to entry { $upto }
 event-log-under-snapshot = { $log ->
     [kept] keeps any later entries in its log
     [lost] discards its whole log, including any later entries
-   *[differs] lacks the snapshot's last entry, so it discards its whole log
+   *[differs] does not have the snapshot's last entry, so it discards its whole log
 }
 
 event-snapshot-installed = { $sends ->
-    [yes] { $follower } acknowledges that it has everything in { $leader }'s snapshot, up to entry { $upto }. { $leader } then sends what follows
+    [yes] { $follower } acknowledges that it has everything in { $leader }'s snapshot, up to entry { $upto }. { $leader } then sends the entries after the snapshot
    *[other] { $follower } acknowledges that it has everything in { $leader }'s snapshot, up to entry { $upto }
 }
 event-snapshot-wanted = { $sends ->
@@ -287,38 +287,38 @@ event-sends-waiting = It sends its pending messages to { $to }
 
 # $members says who is in it: "S1, S2 and S3".
 event-configuration = { $why ->
-    [entry] { $server } adopts the configuration { $members } at once
+    [entry] { $server } adopts the configuration { $members } immediately
     [deleted] The entry with the newer configuration is gone, so { $server } returns to the configuration { $members }
     [snapshot] { $server } adopts the snapshot's configuration { $members }
-    [joint] The joint configuration is committed, so { $server } moves on to the configuration { $members } at once
+    [joint] The joint configuration is committed, so { $server } moves on to the configuration { $members } immediately
    *[other] { $server } now uses the configuration { $members }
 }
-event-promotes = { $promoted } caught up and can now vote: { $server } adopts the configuration { $members } at once
+event-promotes = { $promoted } has caught up and can now vote: { $server } adopts the configuration { $members } immediately
 event-configuration-committed = The configuration { $members } is committed
 event-leaves-at-once = { $server } is not a voter in that configuration and steps down
-event-leaves = { $server } steps down, because it is not a voter in the committed configuration
+event-leaves = { $server } steps down because it is not a voter in the committed configuration
 
 # $single: whether $learners is the one server that is to catch up.
 event-catch-up-fails = { $single ->
-    [yes] { $leader } cancels the membership change: { $learners } did not catch up fast enough and stays a non-voting member
-   *[no] { $leader } cancels the membership change: not all new servers caught up fast enough. They stay non-voting members
+    [yes] { $leader } cancels the membership change: { $learners } did not catch up fast enough and remains a non-voting member
+   *[no] { $leader } cancels the membership change: not all new servers caught up fast enough. They remain non-voting members
 }. Try again once replication has caught up
 event-round-too-long = { $single ->
-    [yes] { $learners } did not catch up with { $leader } in time, so another round follows
-   *[no] Not all new servers caught up with { $leader } in time, so another round follows
+    [yes] { $learners } did not catch up with { $leader } in time, so another catch-up round begins
+   *[no] Not all new servers caught up with { $leader } in time, so another catch-up round begins
 }
 
 ## Leadership: transfers, quorum checks, leases, reads
 
-event-receives-timeout-now = receives { $from }'s TimeoutNow (the request to start an election at once)
+event-receives-timeout-now = receives { $from }'s TimeoutNow (a request to start an election immediately)
 event-starts-no-election = { $why ->
-    [old] does not start an election because the request is from an older term
+    [old] does not start an election because the request is from a lower term
     [leads] does not start an election because it is already leader
    *[no-vote] does not start an election because it is not a voter
 }
 event-sends-timeout-now = { $caught_up ->
-    [yes] { $to } has caught up, so { $leader } sends it TimeoutNow, the request to start an election at once
-   *[no] { $leader } sends { $to } TimeoutNow, the request to start an election at once, although { $to } may not have caught up
+    [yes] { $to } has caught up, so { $leader } sends it TimeoutNow, a request to start an election immediately
+   *[no] { $leader } sends { $to } TimeoutNow, a request to start an election immediately, although { $to } may not have caught up
 }
 event-leaves-by-transfer = { $leader } is not a voter in the committed configuration and transfers its leadership to { $to } before it steps down
 event-transfer-fails = { $manual ->
@@ -327,7 +327,7 @@ event-transfer-fails = { $manual ->
 }
 event-transfer-ends = { $leads_on ->
     [yes] { $server } cancels the transfer, remains leader and accepts commands again
-   *[no] { $server } cancels the transfer and steps down, because it is not a voter in the configuration
+   *[no] { $server } cancels the transfer and steps down because it is not a voter in the configuration
 }
 event-appends-what-waited = { $server } appends the commands that were waiting: { $entries }
 event-turns-waiting-away = { $server } is no longer leader and rejects the pending commands from { $clients }
@@ -341,8 +341,8 @@ event-quorum-check = { $leads_on ->
 }
 event-quorum-check-needless = { $server } no longer needs to check whether it can reach a majority
 event-considers-votes-again = { $manual ->
-    [yes] { $server } can grant votes again, because its stickiness timer was triggered manually
-   *[no] { $server } can grant votes again, because it has not heard from a leader for the minimum election timeout
+    [yes] { $server } can grant votes again because its stickiness timer was triggered manually
+   *[no] { $server } can grant votes again because it has not heard from a leader for the minimum election timeout
 }
 
 event-lease-expires = { $server }'s lease, or its attempt to get one, has expired. Without a lease, { $server } answers reads with ReadIndex
@@ -364,7 +364,7 @@ event-run-place = event { $event } ({ $time })
 event-run-differs-by = no later than { $by }
 event-run-differs-between = after { $same_until } and no later than { $by }
 event-run-differs = { $earlier ->
-    [yes] This run replays differently from when it was saved. The first difference comes { $place }. The run was made by an earlier version (semantics { $made_by }; this version's is { $semantics }), and this one simulates some things differently.
+    [yes] This run replays differently from when it was saved. The first difference comes { $place }. The run was made by an earlier version (semantics { $made_by }; this version's is { $semantics }), and this version simulates some things differently.
    *[no] This run replays differently from when it was saved. The first difference comes { $place }. The run was made with this version's semantics ({ $semantics }), so either the file was changed or there is a bug.
 }
 event-run-unmarked = An earlier version made this run (semantics { $made_by }; this version's is { $semantics }) and stored no digests to compare with, so the run may replay differently here.
@@ -389,13 +389,13 @@ situation-needs = { $joint ->
 }
 situation-stuck = { $alone ->
     [yes] { $leader } cannot commit { $what }: it cannot reach any other server
-   *[no] { $leader } cannot commit { $what }: it reaches only { $share }
+   *[no] { $leader } cannot commit { $what }: it can reach only { $share }
 }
 situation-cannot-hear = { $one ->
-    [yes] { $leader } cannot commit { $what }: it reaches { $unheard }, but cannot hear its replies
-   *[no] { $leader } cannot commit { $what }: it reaches { $unheard }, but cannot hear their replies
+    [yes] { $leader } cannot commit { $what }: it can reach { $unheard } but cannot hear its replies
+   *[no] { $leader } cannot commit { $what }: it can reach { $unheard } but cannot hear their replies
 }
-situation-replaced = It does not yet know that { $new } leads term { $term }
+situation-replaced = It does not yet know that { $new } is the leader for term { $term }
 # Stands for $what if no write waits.
 situation-new-writes = new writes
 situation-leaders = { $count ->
@@ -403,12 +403,12 @@ situation-leaders = { $count ->
    *[other] There are { $count } leaders: { $leaders }
 }
 situation-leader = { $server } in term { $term }
-situation-leaders-allowed = Raft allows this: { $old } has not heard of term { $term } yet, but it cannot commit any later write
+situation-leaders-allowed = Raft allows this: { $old } doesn't know about term { $term } yet, but it cannot commit any new writes
 situation-client-waits = { $client } is waiting for { $server }, which has crashed
-situation-client-timeout = It has to time out before it can try another server
+situation-client-timeout = The client has to time out before it can try another server
 situation-client-misses = { $leader } is the leader now, but { $client } has to time out before it can try again
 situation-split = The vote is split: no candidate can win term { $term }
-situation-next-election = The next timeout starts a new election
+situation-next-election = The next timeout will start a new election
 situation-never-committed = { $count ->
     [one] It was never committed, so Raft allows this
    *[other] They were never committed, so Raft allows this
