@@ -4,7 +4,7 @@
 
 author-violated = { $property } is violated
 author-lost = Entry { $index } (term { $term }) is no longer in any log
-author-leaders = { $count } servers lead at the same time
+author-leaders = { $count } servers are leaders at the same time
 author-leader = { $server } leads
 author-committed = Entry { $index } is committed
 author-equal = All logs are the same
@@ -71,14 +71,14 @@ studio-part = { $part ->
 }
 studio-about = { $part ->
     [turn] { $done ->
-        [yes] The student begins at this moment. You can choose another one, and then play the solution again.
+        [yes] The student begins at this moment. You can choose another moment and then play the solution again.
        *[no] Set up the cluster as the student should find it: crash servers, stop time, hold messages.
     }
     [solution] { $done ->
         [yes] The page can demonstrate this solution.
        *[no] Now play the solution yourself.
     }
-    [goals] These conditions became true during your solution. Choose the ones that count, and put them in your own words.
+    [goals] These conditions became true during your solution. Choose the ones that count and put them in your own words.
    *[reply] Act out a mistake that students will make, from the point where they begin. The page recognises it and gives your reply.
 }
 studio-turn = { $again ->

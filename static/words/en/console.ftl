@@ -7,7 +7,7 @@ console-done = Done.
 console-refused = { $hint ->
     [already] Nothing to do: that is already the case.
     [commit] Nothing was done: { $why }. Run ‘put x 1’ first, and ‘replicate leader’ too if time is stopped.
-    [wait] Nothing was done: { $why }. That change has to be committed first. If it comes from an earlier term, that takes a new write, such as ‘put x 1’.
+    [wait] Nothing was done: { $why }. That change has to be committed first. If the change is from an earlier term, committing it takes a new write, such as ‘put x 1’.
     [leave] Nothing was done: { $why }. The command for that is ‘leave’.
     [add] Nothing was done: { $why }. Use ‘add’ to give that server a vote.
    *[none] Nothing was done: { $why }.
@@ -104,7 +104,7 @@ console-entry-state = { $state ->
 console-no-schedules = There are no schedules. ‘schedule crash 5s for 1s’ adds one.
 console-permanent = permanently
 console-workload = { $what }.
-console-workload-option = Client C2 writes every { $every }, as set by the option workloadEvery.
+console-workload-option = Client C2 writes every { $every }, as set by the workloadEvery option.
 console-no-workload = There are no background clients. ‘workload 3 clients 50ms reads 50%’ starts three.
 
 # How a request of the person ended. { $op } is the request as one types it.
@@ -122,7 +122,7 @@ console-missed = { $count ->
 # What a command answers beside the event that it brings about.
 
 console-tear = { $manual ->
-    [yes] Nothing was done: { $why }. In manual mode, writes finish at once; leave that mode first.
+    [yes] Nothing was done: { $why }. In manual mode, writes finish immediately; leave that mode first.
    *[no] Nothing was done: { $why }. A write takes { $lasts }. Make writes slow with ‘disk { $server } 50ms’, or step until { $server } writes entries.
 }
 console-leads = { $server } is already the leader.
@@ -132,8 +132,8 @@ console-cannot-win = { $led ->
 }
 console-manual-election = { $server } times out. Time is stopped, so deliver the requests and replies yourself.
 console-elected = { $elections ->
-    [one] { $server } leads in term { $term } after 1 attempt in { $took } (§5.2).
-   *[other] { $server } leads in term { $term } after { $elections } attempts in { $took } (§5.2).
+    [one] { $server } is the leader for term { $term } after 1 attempt in { $took } (§5.2).
+   *[other] { $server } is the leader for term { $term } after { $elections } attempts in { $took } (§5.2).
 }
 console-not-elected = { $server } did not win an election. Votes were split, lost or delayed.
 console-option-set = { $option } is now { $value }. { $does }
@@ -176,7 +176,7 @@ console-takes = { $kind ->
 console-not-a-role = ‘{ $word }’ is not a role. A server can be a follower, candidate or leader.
 console-not-a-state = This is not a state: { $why }.
 console-on-or-off = A rule is on or off, not ‘{ $word }’.
-console-one-at-a-time = Add or remove one server at a time (D4.1). To change several at once, write ‘joint’ followed by all the servers you want as voters.
+console-one-at-a-time = Add or remove one server at a time (D4.1). To change several at the same time, write ‘joint’ followed by all the servers you want as voters.
 console-not-a-rate = ‘{ $word }’ is not a clock rate. Write +10% (fast), -10% (slow), 500ppm or 0 (exact).
 console-stall = Specify how long the disk stalls, for example ‘disk { $server } stall 2s’.
 console-not-a-disk = ‘{ $word }’ is not a disk setting. Use a write time such as 3s or 1-5ms, ‘common’, ‘stall 2s’, ‘lies’ or ‘honest’.
@@ -189,31 +189,31 @@ console-not-a-read-mode = ‘{ $word }’ is not a read mode. Use log, readIndex
 
 # What ‘help’ says of each command.
 console-help = { $command ->
-    [client] Send a request from the client at this server, which shares the server's side of a partition.
+    [client] Send a request from the client at this server. That client is always on the server's side of a partition.
     [status] Show every server: its role, term, status, last contact and leader.
     [show_log] Show all logs side by side, or one server's log, entry by entry.
-    [set] Set a key or an option. A value alone is stored under a key without a name.
+    [set] Set a key or an option. If you give only a value, it is stored under an unnamed key.
     [put] Set a key.
     [get] Read a key. ‘--mode’ says how the read is served, and ‘--at’ says which server is asked first.
     [delete] Delete a key.
     [append] Append text to a key's value.
     [cas] Set a key to NEW if its value is OLD. Write - as OLD if the key should not exist.
-    [increment] Add 1 to a number. If the command is applied twice, the value shows it.
+    [increment] Add 1 to a number. The value reveals whether the command was applied twice.
     [submit] Replicate any text as a command. If you name a server, it is asked first.
     [kill] Crash servers. Anything not yet on disk is lost.
     [restart] Restart crashed servers from their disks.
     [pause] Pause servers. Incoming messages are queued.
     [resume] Resume paused servers.
     [timeout] Make election timers expire now.
-    [state] Make a server a follower, candidate or leader by steps that Raft allows. With the state of a whole cluster, start a new run from it. Alone, show the current state.
+    [state] Make a server a follower, candidate or leader by steps that Raft allows. Given the state of a whole cluster, start a new run from that state. With no arguments, show the current state.
     [partition] Partition the network into groups. If you name one group, the other servers form the second.
     [cut] Cut the link from S1 to S2. The other direction is not affected.
     [mend] Restore the link from S1 to S2.
     [latency] Set the delay of the link between two servers. For all links, use `option latency`.
-    [sites] Put the servers into sites, with the round trips A–B, A–C and B–C in ms; or list the sites. `sites 1` removes them.
+    [sites] Divide the servers into sites, with the round trips A–B, A–C and B–C in ms. With no arguments, list the sites. `sites 1` removes them.
     [links] Cut links in a pattern such as bridge, or list the patterns.
-    [schedule] Inject a fault at an interval. With ‘for’, each fault ends after that time. ‘stop’ ends one schedule or all. Alone, list the schedules.
-    [workload] Make up to five background clients, C2 to C6, send requests at an interval. Alone, show what they send.
+    [schedule] Inject a fault at an interval. With ‘for’, each fault ends after that time. ‘stop’ ends one schedule or all of them. With no arguments, list the schedules.
+    [workload] Make up to five background clients, C2 to C6, send requests at an interval. With no arguments, show what they send.
     [send] Make the candidate or leader S1 send S2 its RequestVote or AppendEntries now. With ‘empty’, a leader sends a heartbeat even if entries are waiting.
     [write] Set a key, as ‘put’ does.
     [at] Send a request to this server first. It also takes a membership change, as in ‘at S1 remove S4’.
@@ -222,22 +222,22 @@ console-help = { $command ->
     [read-here] Read a key through the client at this server.
     [read-memory] Read a key from this server's memory, which may be stale.
     [heartbeat] Make a leader's heartbeat timer expire now.
-    [step-down] Make a leader or a candidate a follower.
+    [step-down] Make a leader or a candidate step down and become a follower.
     [send-heartbeat] Make the leader S1 send S2 a heartbeat, even if entries are waiting.
-    [manual] Stop time, so that you deliver the messages yourself; or let it run again.
-    [elect] Stop time, and let a server start an election. Only the named voters hear of it.
-    [replicate] Stop time, and let a leader copy its log to the named followers. With ‘unanswered’, their last replies stay on their way. With ‘unconfirmed’, the answers to clients are lost.
-    [retry] Stop time, and let a waiting client time out and send its request again.
+    [manual] Stop time so that you can deliver the messages yourself, or let time run again.
+    [elect] Stop time and let a server start an election. Only the voters that you name receive its vote request.
+    [replicate] Stop time and let a leader replicate its log to the followers that you name. With ‘unanswered’, their last replies stay in flight. With ‘unconfirmed’, the replies to clients are dropped.
+    [retry] Stop time and make a waiting client time out, so that it sends its request again.
     [expect] Check that a goal holds. If it does not, a script stops and shows the state.
-    [deliver] Deliver the oldest message from S1 to S2, or stop time and deliver the oldest of one kind.
-    [exchange] Deliver the oldest message from S1 to S2, and then the oldest one back.
-    [drop] Drop the oldest message from S1 to S2, or all that are not held.
+    [deliver] Deliver the oldest message from S1 to S2, or stop time and deliver the oldest message of a given kind.
+    [exchange] Deliver the oldest message from S1 to S2, and then the oldest message from S2 to S1.
+    [drop] Drop the oldest message from S1 to S2, or all the messages that are not held.
     [hold] Hold back the oldest message from S1 to S2.
     [release] Release the oldest held message from S1 to S2.
     [duplicate] Duplicate the oldest message from S1 to S2.
     [heal] Restore all links.
     [config] Show the configuration that each server uses: voters, non-voting members, and the size of a quorum.
-    [add] Make a server a voter. A new server is started first, and catches up before it votes if catchUpRounds is set.
+    [add] Make a server a voter. A new server is started first. If catchUpRounds is set, the server catches up before it becomes a voter.
     [learner] Make a server a non-voting member (learner), which receives the log but does not count towards a majority. A new server is started first.
     [remove] Remove a server from the configuration.
     [joint] Change to exactly these servers by joint consensus. With ‘manual’, the configuration stays joint until ‘leave’.
@@ -246,14 +246,14 @@ console-help = { $command ->
     [transfer] Transfer leadership to a server.
     [snapshot] Make servers take a snapshot and drop the entries that it covers.
     [tear] Crash servers in the middle of writing entries.
-    [wipe] Erase servers' disks. Each is replaced by an empty server with a new name, or with the same name if the rule freshIdentity is off.
+    [wipe] Erase servers' disks. Each is replaced by an empty server with a new name, or with the same name if the freshIdentity rule is off.
     [clock] Make a server's clock run fast or slow.
-    [disk] Set how long a disk's writes take, or stall the disk. ‘common’ returns to the option fsync. A disk that ‘lies’ confirms writes before they are durable, which is outside Raft's fault model.
+    [disk] Set how long a disk's writes take, or stall the disk. ‘common’ goes back to the time that the fsync option sets. A disk that ‘lies’ confirms writes before they are durable, which is outside Raft's fault model.
     [option] Set an option, for example preVote on.
     [options] List all options with their values.
     [fuzz] Continue from here with random faults, in 1000 runs or as many as you specify, until a property is violated. With ‘all’, more kinds of faults occur.
     [rule] Turn a rule of Raft on or off.
-    [rules] List all rules, and whether each is on.
+    [rules] List all rules and show whether each is on.
     [history] List the commands typed so far.
     [help] List all commands, or explain one.
    *[clear] Clear the console.
@@ -283,27 +283,27 @@ console-taken-as-setup = This sets the key ‘{ $key }’. To set up the cluster
 
 console-expected = ‘{ $goal }’ holds.
 console-unexpected = ‘{ $goal }’ does not hold. The state is { $state }
-script-only-at-top = ‘{ $command }’ sets up the cluster, so it has to come before all commands, and only once.
+script-only-at-top = ‘{ $command }’ sets up the cluster, so it has to come before all commands and can appear only once.
 script-other-count = This line gives the cluster a size of { $servers }, but an earlier one gives it { $earlier }.
 script-too-much = By this line the run has more than { $most } events, which is the limit for a script. Let less time pass, or use fewer clients.
-script-state-changed = The pause before this line has changed the typed state to { $state }. Put ‘wait 0ms’ above the line to leave the pause out.
-script-earlier-timeout = { $server } has timed out first, in the pause before this line. Put ‘wait 0ms’ above the line to leave the pause out, or use ‘elect’.
-script-time-stopped = ‘{ $command }’ has no effect while time is stopped, as it is in a script with rounds. ‘manual off’ lets it run.
-script-transfer = A round loses the leader's request to take over, and the transfer then never ends. Deliver that request yourself, or use ‘elect’.
-script-request-waits = No leader has taken this request, and its client sends one at a time. Once there is a leader that the other servers know about, ‘retry { $client }’ makes the client ask again. To append a write without a client, use ‘propose S1 x = 1’.
-script-request-queued = This client still waits for the answer to an earlier request, and sends one at a time. Let ‘replicate’ answer that request. If its leader has failed, write ‘retry { $client }’ first.
-script-no-answer = No answer is on its way from { $server } to { $client }, because a round delivers its answers. To lose them, write ‘replicate { $server } unconfirmed’.
-script-heartbeat-entries = This heartbeat carries the entries that { $follower } lacks. ‘send-heartbeat { $leader } { $follower }’ sends one without them.
-script-new-name = A server that has lost its disk returns under a new name, and is not a member yet. ‘rule freshIdentity off’ above this line lets it keep its name.
+script-state-changed = During the pause before this line, the state that you typed changed to { $state }. Put ‘wait 0ms’ above the line to leave the pause out.
+script-earlier-timeout = { $server } timed out first, during the pause before this line. Put ‘wait 0ms’ above the line to leave the pause out, or use ‘elect’.
+script-time-stopped = ‘{ $command }’ has no effect while time is stopped, as it is in a script with rounds. ‘manual off’ lets time run.
+script-transfer = A round drops the message in which the leader asks its successor to take over, so the transfer never ends. Deliver that request yourself, or use ‘elect’.
+script-request-waits = No leader has taken this request, and its client sends only one request at a time. Once there is a leader that the other servers know about, ‘retry { $client }’ makes the client ask again. To append a write without a client, use ‘propose S1 x = 1’.
+script-request-queued = This client is still waiting for the answer to an earlier request, and it sends only one request at a time. Use ‘replicate’ to get the earlier request answered. If the leader that took that request has failed, write ‘retry { $client }’ first.
+script-no-answer = No answer is on its way from { $server } to { $client }, because a round delivers the answers to clients. To drop them instead, write ‘replicate { $server } unconfirmed’.
+script-heartbeat-entries = This heartbeat carries the entries that { $follower } doesn't have. To send a heartbeat without them, use ‘send-heartbeat { $leader } { $follower }’.
+script-new-name = A server that has lost its disk returns under a new name and is not a member yet. To let it keep its name, put ‘rule freshIdentity off’ above this line.
 script-vote-split = The vote is split, and nobody has a majority
-script-no-lease = Without a lease, this read waits until a majority confirms the leader. Time is stopped, so ‘elect’ ends all leases, as the time before a real election would.
+script-no-lease = Without a lease, this read waits until a majority confirms the leader. While time is stopped, ‘elect’ ends all leases, because they would have expired before a real election.
 script-moment = This is where you were, and time is stopped
 script-too-long = The page plays scripts of at most { $lines } lines and { $bytes } bytes. ‘wavetank run’ takes longer ones.
 script-holds = That holds.
-script-nothing-new = Nothing new comes of it.
-script-forgotten = Too much has happened since to tell this line.
+script-nothing-new = Nothing new happens.
+script-forgotten = Too much has happened since this line ran, so its result can't be shown.
 script-sample = What if an entry reaches only one follower?
-script-only-state = This state leaves out the values, votes and messages, changes of members, recurring faults, and the settings of single links, disks and clocks.
+script-only-state = This state leaves out the values, votes and messages, membership changes, recurring faults, and the settings of individual links, disks and clocks.
 script-entries = { $one ->
     [yes] Entry { $first } of term { $term }
    *[no] Entries { $first }–{ $last } of term { $term }
@@ -315,7 +315,7 @@ script-verdict = { $fate ->
    *[unknown] { $entries }: the search found no verdict.
 }
 script-winners = { $servers } can win the next election.
-script-verdict-if-lost = That assumes that the waiting messages are lost.
+script-verdict-if-lost = This verdict assumes that the waiting messages are lost.
 script-no-verdict = { $why ->
     [rules] There is no verdict on the entries once a rule is off or a property is violated.
     [members] There is no verdict on the entries unless all servers are voters.
@@ -331,12 +331,12 @@ round-time-stopped = Time is stopped now, and ‘manual off’ lets it run
 # Lines that cannot be played.
 round-no-leader = { $server } is not a leader. It has to win an election first: ‘elect { $server }’ lets it try.
 round-no-entry = { $compacted ->
-    [yes] { $server } has replaced entry { $index } by a snapshot, which it can only send whole.
+    [yes] { $server } has replaced entry { $index } with a snapshot, which it can only send whole.
    *[no] { $server } has no entry { $index }.
 }
 round-no-message = { $kind ->
-    [vote] No request for a vote is on its way from { $from } to { $to }. ‘timeout { $from }’ sends one, and a round loses those that it does not deliver.
-    [append] No AppendEntries is on its way from { $from } to { $to }. ‘heartbeat { $from }’ sends one, and a round loses those that it does not deliver.
+    [vote] No vote request is on its way from { $from } to { $to }. ‘timeout { $from }’ sends one, and a round drops any messages that it does not deliver.
+    [append] No AppendEntries is on its way from { $from } to { $to }. ‘heartbeat { $from }’ sends one, and a round drops any messages that it does not deliver.
    *[reply] No reply is on its way from { $from } to { $to }.
 }
 round-link-cut = The link from { $from } to { $to } is cut.

@@ -34,14 +34,14 @@ cannot-return = { $server } has lost its disk and cannot return under the same n
 cannot-add = all server names up to { $last } have been used
 cannot-boot = the next unused server name is { $next }
 cannot-declined = { $server } refuses, because { $why }
-cannot-beyond-paper = this run is restricted to Figure 2 of the paper (option ‘paper’), which does not cover this action
+cannot-beyond-paper = this run is restricted to Figure 2 of the paper (by the ‘paper’ option), which does not cover this action
 cannot-already = that is already the case
 cannot-mislead-itself = { $leader } has no nextIndex for itself
 cannot-with-guests = some servers here ran code that is not in this file, so the run can only be watched
 cannot-restrict-later = a run can only be restricted to Figure 2 from its start; start a new run
 cannot-tear = { $server } is not writing entries at the moment
 cannot-set-clock = a clock can be off by { $least } to { $most } parts per million
-cannot-stall-when-manual = time stands still in manual mode, where disks finish their writes at once; leave manual mode first
+cannot-stall-when-manual = time stands still in manual mode, where disks finish their writes immediately; leave manual mode first
 cannot-no-client = there is no client { $client } in this run
 cannot-queue = { $queued } requests are already waiting; let some of them finish first
 cannot-text-too-long = a key, value or text is { $bytes } bytes long; the maximum is { $most }
@@ -53,7 +53,7 @@ cannot-leads = it is already the leader
 cannot-lead-without-vote = { $server } is not a voter, and only voters can take over leadership
 cannot-lead-when-leaving = { $server } is not a voter in the new configuration; choose a server that is
 cannot-during-change = the configuration change at index { $index } is not committed yet
-cannot-without-own-entry = it has not committed an entry of its own term yet (with the option ‘noop’, a new leader appends one at once)
+cannot-without-own-entry = it has not committed an entry from its current term yet (with the ‘noop’ option, a new leader appends one immediately)
 cannot-while-catching-up = { $server } is still catching up and not yet a voter
 cannot-compact = its log holds no applied entries to compact, or a snapshot is being written
 cannot-change-nothing = that would not change the configuration
@@ -94,10 +94,10 @@ preset-sentence = { $preset ->
     [minorityLeader] The leader is cut off with a minority of the servers. Unless its side has a majority of the voters, it cannot commit anything; if the other side has a majority, it elects a new leader.
     [ring] The servers form a ring in which each one reaches a majority of the cluster through its direct links, but no two reach the same majority.
     [bridge] Two halves share one server, the only one that reaches both.
-    [oneWay] The leader's messages reach all the others, but theirs do not reach the leader. Without CheckQuorum (D6.2), they follow it forever and nothing is committed.
+    [oneWay] The leader's messages reach all the other servers, but theirs do not reach the leader. Without CheckQuorum (D6.2), they follow the leader forever and nothing is committed.
     [quorumLoss] The servers are connected only through one hub, which is not the leader. With four or more voters, the leader loses its quorum, and only the hub can win an election.
     [constrainedElection] The leader is cut off, and the others are connected only to the one with the least up-to-date log. If that server's log is behind theirs, they must not vote for it (§5.4.1).
-   *[chained] The servers form a chain with the leader at one end. Those that do not hear from the leader time out again and again.
+   *[chained] The servers form a chain with the leader at one end. Servers that do not hear from the leader time out again and again.
 }
 cannot-preset-so-few = ‘{ $preset }’ needs at least { $least } servers
 cannot-preset-without-leader = ‘{ $preset }’ is arranged around an active leader, and there is none
@@ -107,12 +107,12 @@ cannot-out-of-range = { $value } is out of range for { $name }; use { $least } t
 cannot-range-out-of-range = { $from } to { $to } is out of range for { $name }; use { $least } to { $most }
 cannot-reversed-range = the { $name } range { $from } to { $to } is reversed; put the smaller value first
 cannot-workload-every = { $value } is out of range for workloadEvery; use 0 for none, or { $least } to { $most }
-cannot-more-than-paper = the option ‘paper’ restricts a run to Figure 2; set maxEntries to 1, turn on writeBeforeSend and leave out all other protocol options, or start a run without ‘paper’
+cannot-more-than-paper = the ‘paper’ option restricts a run to Figure 2; set maxEntries to 1, turn on writeBeforeSend and leave out all other protocol options, or start a run without ‘paper’
 cannot-so-many-servers = a simulated cluster cannot have { $servers } servers; use 1 to { $most }
 error-percent = { $number }%
 
 # What options will lead to that one may not want.
-warning-heartbeat = The heartbeat interval is at least as long as the minimum election timeout. Followers can time out and depose a working leader again and again.
+warning-heartbeat = The heartbeat interval is at least as long as the minimum election timeout. Followers can time out again and again, forcing a working leader to step down.
 warning-slow-votes = Collecting votes can take as long as the minimum election timeout, so elections can fail.
 warning-equal-timeouts = All election timeouts are equal. Servers are likely to start elections at about the same time and split the vote.
 warning-no-check-quorum = { $pre_vote ->
@@ -123,12 +123,12 @@ warning-no-check-quorum = { $pre_vote ->
    *[no] Stickiness without CheckQuorum can leave a cluster unavailable indefinitely. A leader that can send but not receive keeps the others from electing a new one. Turn on CheckQuorum as well (D6.2).
 }
 warning-short-sessions = Sessions are too short. With { $clients } busy clients, a session can expire before its client's next command is applied. Set sessionLife to at least { $least } entries, or to 0 so that sessions never expire.
-warning-lease-without-stickiness = Leases need stickiness. Without it, servers may vote while the leader holds a lease, so the rule leaseNeedsStickiness makes lease reads fall back to ReadIndex.
+warning-lease-without-stickiness = Leases need stickiness. Without it, servers may vote while the leader holds a lease, so the leaseNeedsStickiness rule makes lease reads fall back to ReadIndex.
 warning-reads-without-lease = Reads are set to use a lease, but leases are off, so they use ReadIndex.
 warning-no-noop = Without the no-op, a new leader cannot answer ReadIndex or lease reads or change the configuration until it has committed a client's command in its own term.
 warning-loss = At least half of all messages are lost. Expect little progress.
 warning-slow-disk = A candidate writes its own vote to disk before it requests votes, and a voter writes its vote before it replies (D3.8). Together with network delays, these writes can take as long as the minimum election timeout, so elections can fail because of the disk.
-warning-heartbeats-wait = With writeBeforeSend, heartbeats also wait for the leader's disk. While it writes, followers can time out and depose a working leader.
+warning-heartbeats-wait = With writeBeforeSend, heartbeats also wait for the leader's disk. While the disk is writing, followers can time out and force a working leader to step down.
 
 # Names that somebody typed.
 error-no-server = ‘{ $text }’ is not a server; use one of S1 to { $last }
@@ -143,8 +143,8 @@ error-expected-object = expected an object with fields
 # A cluster's state in shorthand, such as ‘S1:L2 112 c1 / S2 11’. The first text is the part with the error.
 error-state-at = in ‘{ $part }’, { $why }
 error-state-order = { $next } comes next, not ‘{ $part }’; list all servers in order, starting with S1
-error-state-empty = the text names no server; write, for example, ‘S1:L2 112 c1 / S2 11 / S3:x 1’
-error-state-prose = the text tells a story, but has no rows of logs; write a row for each server with the term of each entry, as in ‘S1 (leader): 1 1 2 / S2: 1 1 / S3 (crashed): 1’, or for a long log ‘S1: last term 3, last index 150’
+error-state-empty = the text doesn't mention a server; write, for example, ‘S1:L2 112 c1 / S2 11 / S3:x 1’
+error-state-prose = the text tells a story but has no rows of logs; write a row for each server with the term of each entry, as in ‘S1 (leader): 1 1 2 / S2: 1 1 / S3 (crashed): 1’, or for a long log ‘S1: last term 3, last index 150’
 error-state-role = in ‘{ $part }’, after the colon, write F, P, C, L or x, and then the term
 error-state-term = in ‘{ $part }’, ‘{ $text }’ is not a term
 error-state-commit = in ‘{ $part }’, ‘{ $text }’ is not a commitIndex such as c2
@@ -152,31 +152,31 @@ error-state-vote-unknown = { $server } has voted for { $vote }, but there is no 
 error-state-vote-own = { $server } is a leader or candidate, so it has voted for itself
 state-vote = { $voter } for { $vote }
 state-assumed-votes = These votes are assumed, since a term could otherwise get a second leader: { $votes }.
-state-assumed-empty = No log was given for { $servers }. A run needs one, so it starts with an empty log there.
+state-assumed-empty = No log was given for { $servers }. A run needs a log for every server, so each missing log starts out empty.
 state-assumed-logs = Only the last entry was given for { $servers }. A run needs whole logs, so the entries before it are made up.
 state-understood = These rows were understood. A ? stands for a log that is not known.
 state-edit-rows = Edit these rows
-state-votes-only-start = Votes count in a run or search that starts here. Whether the state can occur is judged without them.
+state-votes-only-start = The votes are used in a run or search that starts from this state, but they are ignored when deciding whether the state can occur.
 state-blame-impossible = The start is to blame, not Raft: with all rules on, no run leads to that state.
 state-blame-votes = The start is to blame, not Raft: term { $term } has had its election, but too few servers remember voting for its winner.
 error-state-snapshot = in ‘{ $part }’, ‘{ $text }’ begins with a snapshot, which cannot be entered because its contents are unknown; write the terms of all entries
 error-state-log = in ‘{ $part }’, ‘{ $text }’ is not a log such as 1122, or 9.10.12 for terms above 9
 error-state-surplus = in ‘{ $part }’, ‘{ $text }’ is not expected here; write, for example, ‘{ $server }:F3 1123 c2’
-error-state-no-name = ‘{ $part }’ names no server; begin each log with a name, such as ‘S1:’
-error-state-gap = { $server } has no entry at index { $index }, but one after it. A log of Raft has no gaps, so this state cannot occur
+error-state-no-name = ‘{ $part }’ doesn't mention a server; begin each log with a name, such as ‘S1:’
+error-state-gap = { $server } has no entry at index { $index }, but it has an entry after that index. A Raft log has no gaps, so this state cannot occur
 error-state-line = line { $line }: { $why }
 error-state-long = the text is too long to find the logs in it; paste only the logs and the lines around them
-error-state-misfit = ‘{ $part }’ may be a log, but is not written like the row of { $server }; write it in the same way, or remove it
+error-state-misfit = ‘{ $part }’ may be a log, but it is not written like { $server }'s row; write it in the same way or remove it
 error-state-doubtful = it is not clear whether ‘{ $part }’ is a server, or what its log is; remove it, or write all rows like ‘S1: 1 1 2’, with - for an empty log
 error-state-no-owner = ‘{ $part }’ does not say which server it is about; move it into that server's row, as in ‘S1 (term 3): 1 1 2’
 error-state-no-row = ‘{ $part }’ names { $servers }, for which there is no row; give each server a row, with ? for a log that is not known
 error-state-more-servers = ‘{ $part }’ speaks of { $size } servers, but there are rows for { $typed }; give each server a row, with ? for a log that is not known
 error-state-group = ‘{ $part }’ seems to stand for several servers; give each of them a row with a name of its own
-error-state-count = in ‘{ $part }’, it is not clear whether the numbers are terms, or count entries; write the term of each entry, as in ‘S1: 1 1 2’
-error-state-unread = in ‘{ $part }’, ‘{ $text }’ was not understood, and may change the answers; remove it, or write the row like ‘S1 (leader, term 3, commitIndex 2): 1 1 2’
-error-state-sentence = ‘{ $part }’ may change the answers, but could not be added to the rows; remove it, or say it in a row like ‘S1 (leader, term 3, commitIndex 2): 1 1 2’
+error-state-count = in ‘{ $part }’, it is not clear whether the numbers are terms or counts of entries; write the term of each entry, as in ‘S1: 1 1 2’
+error-state-unread = in ‘{ $part }’, ‘{ $text }’ was not understood and may change the answers; remove it, or write the row like ‘S1 (leader, term 3, commitIndex 2): 1 1 2’
+error-state-sentence = ‘{ $part }’ may change the answers but could not be added to the rows; remove it, or say it in a row like ‘S1 (leader, term 3, commitIndex 2): 1 1 2’
 error-state-twice = ‘{ $part }’ is a second row for { $server }; say everything about a server in one row, as in ‘S1 (leader): 1 1 2’
-error-state-two-headers = ‘{ $part }’ begins at another index than the row of indexes before it; keep only one of them
+error-state-two-headers = ‘{ $part }’ and the row of indexes before it begin at different indexes; keep only one of the two rows
 error-state-number = in ‘{ $part }’, it is not clear what the number in ‘{ $text }’ means; remove it, or write the row like ‘S1 (term 3, commitIndex 2): 1 1 2’
 error-state-mixed = in ‘{ $part }’, ‘{ $text }’ is not written like the entries; write only their terms, as in ‘S1 (leader): 1 1 2’
 error-state-two-values = { $server } has more than one { $field ->
@@ -188,15 +188,15 @@ error-state-two-values = { $server } has more than one { $field ->
 error-state-negative-term = { $server } has a negative term; terms start at 0
 error-state-negative-commit = { $server } has a negative commitIndex; if nothing is committed, write 0, or -1 under a row of indexes that starts at 0
 error-state-pairs = in entries such as ‘{ $text }’, it is not clear which number is the term; write only the terms, as in ‘S1: 1 1 2’
-error-state-no-terms = in ‘{ $part }’, the entries ‘{ $text }’ have no terms, by which Raft compares logs; write the term of each entry, as in ‘S1: 1 1 2’
+error-state-no-terms = in ‘{ $part }’, the entries ‘{ $text }’ have no terms, which Raft needs in order to compare logs; write the term of each entry, as in ‘S1: 1 1 2’
 error-state-columns = ‘{ $part }’ seems to say what the numbers below it are, but it is not clear which is which; write rows like ‘S1: last term 2, last index 3’, or remove it if they are logs
-error-state-last-half = { $server } needs a log, or both the term and the index of its last entry, each from 1, as in ‘S1: last term 2, last index 3’
+error-state-last-half = { $server } needs a log, or both the term and the index of its last entry (each at least 1), as in ‘S1: last term 2, last index 3’
 error-state-last-differs = { $server }'s log ends at index { $index } with term { $term }, which is not the last entry that is given for it
-error-state-last-high = the last index is above { $most }; only their order decides an election, so write smaller indexes in the same order
+error-state-last-high = the last index is above { $most }; an election depends only on the order of the last indexes, so write smaller indexes in the same order
 error-state-commit-no-log = { $server } has a commitIndex, but its log is not known; give the log, or leave the commitIndex out
 error-state-entries = { $server } has { $entries } entries; the maximum is { $most }
 error-state-terms-fall = { $server }'s log is out of order; the terms of its entries cannot decrease
-error-state-later-entry = { $server } is in term { $term } but has an entry of a later term
+error-state-later-entry = { $server } is in term { $term } but has an entry from a higher term
 error-state-commits-more = { $server } has commitIndex { $commit } but its log ends at index { $entries }
 error-state-term-0 = { $server } cannot be a candidate or leader in term 0, before the first election
 error-cluster-size = a cluster has 1 to { $most } servers
@@ -204,8 +204,8 @@ error-cluster-size = a cluster has 1 to { $most } servers
 # Why no run of Raft reaches a state. The section of the paper follows in parentheses, then a full stop.
 error-objection = { $why } ({ $section }).
 error-state-unreachable = With all rules on, Raft cannot reach this state from a fresh cluster of these servers
-state-chosen = What was left out is chosen like this: { $state }.
-state-part = This takes a cluster of { $servers } servers. With only the { $typed } that were typed it is impossible: { $why }
+state-chosen = The details that were left out have been filled in like this: { $state }.
+state-part = This takes a cluster of { $servers } servers. With only the { $typed } that you typed, the state is impossible: { $why }
 state-if-larger = As part of a cluster of { $servers } servers, these logs can occur. To ask about that, add the others with * as their log.
 state-quote = ‘{ $text }’
 state-skipped = Line { $line }, { $text }, was skipped: { $reason ->
@@ -227,23 +227,23 @@ state-pairs = { $index_first ->
    *[no] Each pair is read as a term and then an index.
 }
 state-from-zero = The text counts indexes from 0. The answers count from 1, as the paper does.
-state-from-later = The text begins at index { $first }. The answers assume that all servers have the same entries before it, of term 1.
-state-kept-newer = { $led }. It was elected with the log { $log }, by { $most } servers. But { $count ->
-    [one] one server must have kept { $logs }, which is more up-to-date, so it refused its vote
-   *[other] { $count } servers must have kept { $logs }, which are more up-to-date, so they refused their votes
+state-from-later = The text begins at index { $first }. The answers assume that all servers have the same entries before that index, all from term 1.
+state-kept-newer = { $led }. That leader was elected by { $most } servers when its log was { $log }. But { $count ->
+    [one] one server must have kept { $logs }, which is more up to date, so it denied its vote
+   *[other] { $count } servers must have kept { $logs }, which are more up to date, so they denied their votes
 }
-state-no-election = { $led }. That takes the votes of { $most } servers. Whoever led the earlier terms, too many servers are in an older term, or must have kept a more up-to-date log
-state-no-delivery = Each of these terms can have had a leader, but not so that { $who } ends as typed. That takes one more leader, which cannot get the votes of { $most } servers without changing another log
+state-no-election = { $led }. That takes the votes of { $most } servers. No matter who the earlier leaders were, too many servers either are in a lower term or must have kept a more up-to-date log
+state-no-delivery = Each of these terms could have had a leader, but not in a way that leaves { $who } in the state that you typed. That would take one more leader, which cannot get the votes of { $most } servers without changing another log
 state-names = Servers: { $names }.
-error-candidate-has-entry = { $server } is a candidate in term { $term } but already has an entry of term { $term }. It received that entry from the leader of term { $term } or was that leader, so it can only be a candidate in a later term
-error-two-leaders = { $a } and { $b } both lead term { $term }, but a server votes only once per term
+error-candidate-has-entry = { $server } is a candidate in term { $term } but already has an entry from term { $term }. It either received that entry from the leader for term { $term } or was that leader, so it can only be a candidate in a higher term
+error-two-leaders = { $a } and { $b } are both leaders for term { $term }, but a server votes only once per term
 error-commits-differ = { $a } and { $b } have committed different entries at index { $index }
-error-logs-differ = { $a } and { $b } have entries of the same term at index { $equal } but not at index { $differ }. Logs that share an entry are identical up to that entry
-error-terms-begin = The entries of term { $term } begin at index { $first } on { $a } but at index { $second } on { $b }. A single leader appended them all, one after the other
-error-leader-lacks-own = { $b } has an entry of term { $term } at index { $index }, but { $leader }, the leader of term { $term }, does not. Only the leader creates entries of its term, and it never removes any
+error-logs-differ = { $a } and { $b } have entries from the same term at index { $equal } but not at index { $differ }. Logs that share an entry are identical up to that entry
+error-terms-begin = The entries from term { $term } begin at index { $first } on { $a } but at index { $second } on { $b }. A single leader appended them all, one after the other
+error-leader-lacks-own = { $b } has an entry from term { $term } at index { $index }, but { $leader }, the leader for term { $term }, does not. Only the leader creates entries in its term, and it never removes any
 error-majority = { $majority } of { $servers }
-error-term-led = { $leader } leads term { $term }
-error-term-was-led = There are entries of term { $term }, so it had a leader
+error-term-led = { $leader } is the leader for term { $term }
+error-term-was-led = There are entries from term { $term }, so that term had a leader
 error-too-few-in-term = { $count ->
     [one] { $led }. That takes the votes of { $most } servers, but only { $who } has reached term { $term }
    *[other] { $led }. That takes the votes of { $most } servers, but only { $who } have reached term { $term }
@@ -263,13 +263,13 @@ error-had-newer-log = { $count ->
    *[other] { $who } had more up-to-date logs than the leader, whose log was { $log } when it was elected
 }
 error-empty-log = empty
-error-commit-later-leader = { $server } has commitIndex { $commit }, but the leader of term { $term } was elected without that entry, or without the later one that would have committed it. A leader has every entry that was committed in earlier terms
+error-commit-later-leader = { $server } has commitIndex { $commit }, but the leader for term { $term } was elected without that entry, or without the later entry that would have committed it. A leader has every entry that was committed in earlier terms
 error-commit-not-by-leader = { $server } has commitIndex { $commit }, but { $leader } has not committed that entry, and no other leader can have done so
 error-commit-no-majority = { $server } has commitIndex { $commit }, but its entry { $commit } is on fewer than { $most } servers
 
 # Client histories from a file. The names between ‘’ are fields of the file.
 error-history-unreadable = the history cannot be read: { $why }
-error-history-overlap = a client sends one request at a time, but { $second } overlaps { $first } (operations { $second_number } and { $first_number } of the file). If the client is unknown, or sends several requests at once, set ‘client’ to 0
+error-history-overlap = a client sends one request at a time, but { $second } overlaps { $first } (operations { $second_number } and { $first_number } of the file). If the client is unknown, or sends several requests at the same time, set ‘client’ to 0
 error-history-expects-array = an array of operations ([ before the first, ] after the last, commas between them)
 error-history-expects-operation = an operation with named fields, such as { "{" }"client":1,"key":"x","op":"get", …{ "}" }
 error-history-expects-text = a string (keys and values are strings, so put numbers in quotation marks)

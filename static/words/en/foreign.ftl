@@ -52,23 +52,23 @@ foreign-not-read = { $kind ->
     [Jepsen] This is { $what }. `wavetank check-history` checks whether a history is linearizable.
    *[other] This is { $what }, not a Raft log that Wavetank can read. { -manual-foreign-files } lists the supported formats.
 }
-foreign-several-runs = This file holds several runs, one in each line. Add it on the page under Runs, or give one line to `wavetank run`.
+foreign-several-runs = This file holds several runs, one on each line. Add it on the page under Runs, or give one line to `wavetank run`.
 foreign-other-log = { $system ->
-    [ovsdb] This is the text log of OVSDB, which Wavetank does not read. Open the servers' database files instead.
-    [kafka] This is a log of Kafka, whose KRaft Wavetank does not read. { -manual-foreign-files } lists the supported formats.
-    [groups] This looks like a log of Dgraph, CockroachDB or another program that runs several groups of etcd's Raft. Wavetank does not read it, because it would take all groups for one cluster. { -manual-foreign-files } lists the supported formats.
-   *[tikv] This looks like a log of raft-rs or TiKV, which Wavetank does not read. { -manual-foreign-files } lists the supported formats.
+    [ovsdb] This is OVSDB's text log, which Wavetank does not read. Open the servers' database files instead.
+    [kafka] This is a Kafka log, and Wavetank does not read Kafka's KRaft. { -manual-foreign-files } lists the supported formats.
+    [groups] This looks like a log from Dgraph, CockroachDB or another program that runs several groups of etcd's Raft. Wavetank does not read such logs because it would mistake all the groups for one cluster. { -manual-foreign-files } lists the supported formats.
+   *[tikv] This looks like a log from raft-rs or TiKV, which Wavetank does not read. { -manual-foreign-files } lists the supported formats.
 }
-foreign-several-writers = This hashicorp/raft log seems to mix lines of several servers (from line { $line }), and they do not name their hosts. Give each server's log as a file of its own, or keep the collector's prefixes.
+foreign-several-writers = This hashicorp/raft log seems to mix lines from several servers (starting at line { $line }), and the lines do not name their hosts. Give each server's log as a file of its own, or keep the collector's prefixes.
 foreign-document-too-large = A file that is one JSON value can have up to { $megabytes } MB and { $values } values, and this one has more. Export fewer states or variables.
 foreign-state-too-large = The state at line { $line } is larger than { $megabytes } MB. Print fewer variables.
 foreign-no-files = Nothing was read: none of these files is a Raft log that Wavetank can read.
 foreign-two-reasons = { $first } { $second }
 foreign-nothing-read = No term, vote or leader was read from { $files } ({ $kind }), so there is no verdict. { $system ->
     [Nats] NATS logs its elections only with `debug: true` (or -D).
-    [Hashicorp] Only a candidate logs a term, at level INFO (rqlite: -raft-log-level INFO) and since hashicorp/raft 1.0. Add the logs of the other servers, from the time of an election.
+    [Hashicorp] Only a candidate logs a term, and only in hashicorp/raft 1.0 or later, at level INFO (rqlite: -raft-log-level INFO). Add the other servers' logs from the time of an election.
     [EtcdLog] etcd logs its elections at level info. Give a part of the log that includes a start or an election.
-    [Tlc] Wavetank reads the states of a counterexample, with a variable `currentTerm`.
+    [Tlc] Wavetank reads a counterexample's states, which must have a `currentTerm` variable.
    *[other] { -manual-foreign-files } says what such a file has to contain.
 }
 foreign-record-too-long = A single record is larger than 256 MB. Is the file damaged?
@@ -76,7 +76,7 @@ foreign-gzip-damaged = This gzip file is damaged. Copy it again.
 file-too-long = The file is longer than { $most } bytes. Is it the right file?
 file-binary = This is binary data, not a text file. Is it the right file?
 file-hidden = Hidden files and folders are not read.
-file-archive = This is a { $kind } archive. Unpack it first; only gzip is read as it is.
+file-archive = This is a { $kind } archive. Unpack it first; only gzip files can be read directly.
 file-unknown-encoding = This text is not in UTF-8, UTF-16 or Windows-1252 (byte { $byte }). Save it as UTF-8.
 foreign-gzip-cut-off = the end of the gzip file is missing; everything before it was read
 foreign-gzip-stray = the gzip file has bytes that belong to none of its members; they were skipped
@@ -93,7 +93,7 @@ foreign-no-json = the record is not JSON of the expected form and was skipped
 foreign-no-header = the record was skipped, because no readable header says which server wrote the file
 foreign-unknown-record = the record is of an unknown kind and was skipped
 foreign-no-value = a variable of this state has no valid TLA+ value
-foreign-no-term = this state has no variable `currentTerm` with a term for each server, so it was skipped
+foreign-no-term = this state has no `currentTerm` variable with a term for each server, so it was skipped
 foreign-missing-entries = { $count ->
     [one] entry { $from } is missing before this one
    *[other] entries { $from } to { $to } are missing before this one
@@ -155,7 +155,7 @@ foreign-beyond = { $limit ->
         [one] 1 record
        *[other] { $count } records
     } beyond the limit of { $limit ->
-        [Names] 1024 names of servers, each of 1024 bytes
+        [Names] 1024 server names of 1024 bytes each
         [Strands] 256 Raft groups or writing servers
         [Reversed] 128 MB for a log whose newest line is first
         [Events] 1,000,000 events
@@ -179,7 +179,7 @@ foreign-tries = { $has_term ->
 }
 foreign-leads-unknown-term = { $server } becomes the leader of a term that these files do not name
 foreign-follows-again = { $has_tried ->
-    [yes] { $server } has not won, and becomes a follower again
+    [yes] { $server } has not won and becomes a follower again
    *[no] { $server } steps down
 }
 foreign-because = { $event }, because it { $cause }
@@ -194,29 +194,29 @@ foreign-cause = { $cause ->
     [election] got no majority in time
     [preVote] did not get a majority for its PreVote
     [quorum] cannot reach a majority
-    [term] learns of a higher term{ $has_peer ->
+    [term] learns about a higher term{ $has_peer ->
         [yes] {" "}from { $peer }
        *[no] {""}
     }
-    [leader] learns of a new leader
+    [leader] learns about a new leader
     [lease] has recently heard from a leader (the lease has not expired)
     [transfer] was asked by { $peer } to take over
     [lost] no longer has { $peer } as its leader
-    [noVoter] is not a voter, so it starts no election
-    [noPeers] knows no peers, so it starts no election
-   *[other] refuses { $has_peer ->
+    [noVoter] is not a voter, so it doesn't start an election
+    [noPeers] doesn't know any peers, so it doesn't start an election
+   *[other] denies its vote to { $has_peer ->
         [yes] { $peer }
        *[no] a candidate
-    } its vote, since { $cause ->
+    }, since { $cause ->
         [refusesLease] it still has a leader
-       *[refusesLog] its own log is more up-to-date
+       *[refusesLog] its own log is more up to date
     }
 }
 foreign-but-says = { $why } { $line }.
 foreign-votes = { $server } votes for { $candidate } in term { $term }
-foreign-refuses = { $server }, in term { $term }, refuses to vote for { $candidate }
+foreign-refuses = { $server }, in term { $term }, denies its vote to { $candidate }
 foreign-leads = { $server } becomes the leader of term { $term }
-foreign-led-by-votes = { $leader } leads term { $term }: a majority voted for it, and there are entries from this term
+foreign-led-by-votes = { $leader } is the leader for term { $term }: a majority voted for it, and there are entries from this term
 foreign-steps-down = { $server } steps down as the leader of term { $term }
 foreign-follows = { $server } follows { $leader }, the leader of term { $term }
 foreign-commits = { $count ->
@@ -232,7 +232,7 @@ foreign-transfers = { $server } starts to transfer leadership to { $to }
 foreign-leaves = { $server } leaves the cluster
 foreign-pre-vote = { $granted ->
     [yes] { $server }, in term { $term }, grants { $candidate } a PreVote
-   *[no] { $server }, in term { $term }, refuses { $candidate } a PreVote
+   *[no] { $server }, in term { $term }, denies { $candidate } a PreVote
 }
 foreign-numbered = server { $number }
 foreign-crashes = { $server } crashes
@@ -249,14 +249,14 @@ foreign-unseen = { $system ->
     [Nats] The log records elections. It has no entries and hardly any commits.
     [NatsStatus] The status shows one moment. The servers' logs record what happened before.
     [PySyncObj] A journal has only the entries that are in the log now, and the file beside it has the last term and commitIndex. Neither records elections.
-    [Hashicorp] The log records elections. It has no entries or commits, a term only where a server is a candidate, and votes only at DEBUG level. It is assumed that the files are of one cluster, and that a file in JSON is of one server.
+    [Hashicorp] The log records elections. It has no entries or commits. It gives a term only when a server is a candidate, and it records votes only at DEBUG level. Wavetank assumes that all the files come from one cluster and that each JSON file comes from one server.
     [Tlc] These are the specification's states in order. Its messages are not read.
     [TlcJson] These are the specification's states in order. Its messages are not read.
     [Itf] These are the specification's states in order. Its messages are not read.
     [Tester] The tester records its partitions, crashes and checks, but not the servers' votes or entries.
    *[Shiviz] The log says which events could affect which others, but nothing about terms, votes or entries.
 }
-foreign-unseen-by-both = The write-ahead logs record entries, votes and commits, and the servers' own logs record elections and restarts. Only the latter have timestamps, and neither has the messages that carry entries.
+foreign-unseen-by-both = The write-ahead logs record entries, votes and commits, and the servers' own logs record elections and restarts. Only the servers' own logs have timestamps, and neither kind of log has the messages that carry entries.
 
 foreign-clock = { $server }'s clock was at least { $by } behind, judging by the causal order of events. Its timestamps have been corrected.
 foreign-rollback-note = { $cause } ({ $place }). Raft assumes that this never happens.
@@ -266,11 +266,11 @@ foreign-up-to-date-votes = Up-to-date votes
 foreign-two-leaders = Term { $term } has two leaders: { $one } and { $other }.
 foreign-after-rollback = First, { $cause }. Then: { $violation }
 foreign-outdated-vote = { $voter } voted for { $candidate }, whose log ended at entry { $index } (term { $term }), although its own log ended at entry { $own_index } (term { $own_term }) and was more up to date (§5.4.1).
-foreign-replaced-committed = { $server } replaced its committed entry { $index } (term { $was }) with one of term { $is }.
+foreign-replaced-committed = { $server } replaced its committed entry { $index } (term { $was }) with an entry from term { $is }.
 foreign-deleted-committed = { $server } deleted its committed entry { $index }.
-foreign-committed-other = At index { $index }, { $first } committed an entry of term { $one }, but { $second } committed { $equal ->
-    [yes] a different entry of the same term.
-   *[no] a different one, of term { $other }.
+foreign-committed-other = At index { $index }, { $first } committed an entry from term { $one }, but { $second } committed { $equal ->
+    [yes] a different entry from the same term.
+   *[no] a different entry, from term { $other }.
 }
 foreign-compared = { $question ->
     [ElectionSafety] { $count ->
@@ -311,7 +311,7 @@ foreign-compared = { $question ->
     }
 }
 foreign-missing = { $missing ->
-    [leaders] these files name no leader, or contain no entries that a leader appended
+    [leaders] these files do not mention a leader, or do not contain any entries that a leader appended
     [votes] these files do not contain any votes that were granted
     [logEnds] these files do not give the last log index and term of voters and candidates for any granted vote
     [disks] these files do not say what was on disk

@@ -11,8 +11,8 @@ history-edn-escape = ‘\u{ $digits }’ is not an escape with four hexadecimal 
 history-jepsen-event = an event needs :process, :type and :f
 history-jepsen-kind = ‘{ $kind }’ is not a type of event; use :invoke, :ok, :fail or :info
 history-not-invoked = process { $process } completes an operation that it never invoked. Is the beginning of the file missing?
-history-mixed-keys = this value lacks the key or the version that the invocations have
-history-write-changes = this write completes with another value than it was invoked with. Keys and versions are read as [key value] and [version value], with nil as the version in invocations
+history-mixed-keys = this value doesn't have the key or the version that the invocations have
+history-write-changes = this write completes with a different value from the one it was invoked with. Keys and versions are read as [key value] and [version value], with nil as the version in invocations
 history-cas-values = cas needs two values, [expected new], and the second cannot be nil
 history-unknown-operation = ‘{ $name }’ is not an operation that can be checked, or not in this form. Only registers and key-value stores are supported: read, write, cas, get, put, append (with a value) and delete
 history-unknown-number = ‘Op { $number }’ is not an operation that can be checked. Only the key-value store of MIT's course is supported: 0 (get), 1 (put) and 2 (append)
@@ -36,13 +36,13 @@ history-failed = { $count ->
     [one] One operation failed and was left out, since it never took effect.
    *[other] { $count } operations failed and were left out, since they never took effect.
 }
-history-failed-write-read = The value { $value } was read, but only a write that was reported as failed had it (event { $event } of the file).
+history-failed-write-read = The value { $value } was read, but the only write with that value was reported as failed (event { $event } of the file).
 history-no-times = The file has no timestamps that can be read, so the times shown are event numbers.
 history-open-line = The last line has no line end, so it may be cut off.
 history-initial = Every key was assumed to start with the value { $value }.
 history-assumed-empty = Every key was assumed to be empty at the start.
-history-no-key = Operations without a ‘key’ were taken for one register, ‘{ $register }’, and these fields were ignored: { $fields }. If one of them is the key, rename it to ‘key’.
-history-pairs-are-values = Not every invocation is a pair, so pairs were taken for the values of one register, not for keys with values.
+history-no-key = Operations without a ‘key’ were treated as operations on one register, ‘{ $register }’, and these fields were ignored: { $fields }. If one of them is the key, rename it to ‘key’.
+history-pairs-are-values = Not every invocation is a pair, so pairs were read as the values of one register, not as keys with values.
 history-versioned = { $unchecked ->
     [0] Values were read as [version value], and writes had to follow the order of their versions.
    *[other] Values were read as [version value]. Where a write never completed, only the values of its key were checked, not the versions (such keys: { $unchecked }).
@@ -50,7 +50,7 @@ history-versioned = { $unchecked ->
 history-overlap = Warning: { $overlap }. The operations were judged by their times.
 history-seconds = Times such as 20.0 or "20" have no unit, so they were read as seconds. If you meant microseconds, write all times as whole numbers without quotes.
 history-jepsen-seconds = Times such as 20.0 have no unit, so they were read as seconds. If you meant nanoseconds, write them as whole numbers.
-history-times-converted = Times are shown in µs since the first. A return and a call at the same time count as overlapping.
+history-times-converted = Times are shown in µs, counted from the earliest time. A return and a call at the same time count as overlapping.
 
 # A history on the page.
 history-title = { $count ->
@@ -92,7 +92,7 @@ format-keys-left-out = Left out: { $keys }. A key is left out if the format cann
 format-etcd-note = A Wavetank run. Its clock starts at 1000000000 s. PreVote, TimeoutNow and ReadIndex are not traced.
 format-itf-note = All variables of raft.tla except messages, elections, allLogs and voterLog. nextIndex and matchIndex are meaningful only for leaders.
 format-noop = no-op
-format-tla-paper = raft.tla covers only Figure 2 of the paper, and this run is not restricted to it. Start a run with the option ‘paper’ and export it.
+format-tla-paper = raft.tla covers only Figure 2 of the paper, and this run is not restricted to it. Start a run with the ‘paper’ option and export it.
 format-tla-start = raft.tla begins with empty logs, but this run begins with a given state. Export a run that begins empty.
 format-request = { $op }
 format-response = { $output }

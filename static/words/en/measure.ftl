@@ -146,7 +146,7 @@ measure-difference = { $quantity } is { $metric ->
 measure-also-same = It is about the same with { $settings }.
 measure-same = { $quantity } is about the same with { $settings }: { $range }.
 measure-undecided = { $quantity } is { $range } with { $settings }. With this number of trials, the gap could be chance.
-measure-unfair = { $quantity } is { $range } with { $settings }. Some were spared faults, so they can't be ranked.
+measure-unfair = { $quantity } is { $range } with { $settings }. Some had fewer faults, so the settings can't be ranked.
 measure-range = { $least } to { $most }
 measure-best-range = { $quantity } is best with the { $parameter } { $ranges }.
 measure-best-span = { $is_one ->
@@ -167,24 +167,24 @@ measure-time-limit = { $count } of { $trials } trials { $metric ->
    *[commit] got no answer
 } before the limit of { $limit }.
 measure-partial-leader = In { $count } of { $trials } trials, a leader was elected, but not all running servers agreed on it before the limit of { $limit }.
-measure-advise-links = A server can't hear a leader over a link that loses everything.
-measure-advise-failover = The experiment “failover” shows its elections.
-measure-given-leader = The first leader was given. Without it, none of { $count } trials elected one within { $limit }.
-measure-local-majority = The leader's site has a majority, so a write need not wait for another site.
-measure-advise-leader = “leader” puts the leader in another site.
-measure-model = The preset { $name } is only a model. In the real system, { $system ->
-    [etcd] a slow disk on the leader delays every write, and can delay its heartbeats and cause elections. A follower forwards writes instead of redirecting the client, and a paused server does not time out
-    [hashicorp] a follower checks for silence only periodically, so a failover takes longer. A leader keeps sending heartbeats while its disk stalls, and steps down after 500 ms without a majority
+measure-advise-links = A server can't hear from a leader over a link that loses every message.
+measure-advise-failover = Use the “failover” experiment to see these elections.
+measure-given-leader = The first leader was appointed, not elected. In { $count } trials that began without a leader, none was elected within { $limit }.
+measure-local-majority = The leader's site has a majority, so a write doesn't have to wait for another site.
+measure-advise-leader = Use “leader” to put the leader in another site.
+measure-model = The { $name } preset is only a model. In the real system, { $system ->
+    [etcd] a slow disk on the leader delays every write and can delay its heartbeats and cause elections. A follower forwards writes instead of redirecting the client, and a paused server does not time out
+    [hashicorp] a follower checks for silence only periodically, so a failover takes longer. A leader keeps sending heartbeats while its disk stalls, and it steps down after 500 ms without a majority
     [raft-rs] the program chooses the length of a tick, which is 100 ms here
     [ovsdb] a server that has voted for another candidate says so, instead of staying silent
     [nats] the vote of a server with an empty log counts only if all servers vote, whatever the candidate's log
-    [libraft] a single voter leads without an election, and since version 0.17 new leaders append a no-op
+    [libraft] a single voter becomes the leader without an election, and since version 0.17 new leaders append a no-op
     [pysyncobj] a leader steps down after 30 s without a majority, and a follower deletes everything after prevLogIndex
     [openraft] a term can have several leaders, and a follower is sent one message at a time
    *[little_raft] a server forgets its term and vote in a crash
 }.
 measure-no-load = Bandwidth and processor time are not simulated. A real leader has more work with each server that you add.
-measure-product = The preset { $name } has the defaults of hashicorp/raft. The product's own timings may differ.
+measure-product = The { $name } preset uses hashicorp/raft's defaults. The product's own timings may differ.
 measure-event-limit = The simulator stopped { $count } of { $trials } trials at its limit of { $most } events.
 measure-gave-up = The client gave up in { $count } of { $trials } trials.
 measure-always-late = No write met the deadline of { $within }.
@@ -192,8 +192,8 @@ measure-skipped = { $count } of { $due } faults were skipped because { $fault ->
     [crashLeader] there was no leader to crash
    *[other] they had no target
 }, which can make the result look better.
-measure-missed-leader = In { $count } of { $trials } trials, the lead moved to another site, so later faults missed the leader.
-measure-lost-leader = The leader was deposed in { $count } of { $trials } trials.
+measure-missed-leader = In { $count } of { $trials } trials, leadership moved to another site, so later faults missed the leader.
+measure-lost-leader = The leader had to step down in { $count } of { $trials } trials.
 measure-stuck-clients = In { $count } of { $trials } trials, clients kept writing to a leader that was cut off.
 measure-client-retried = In { $count } of { $trials } trials, the client waited out its timeout of { $timeout } and sent the write again.
 measure-client-waits = A client waits { $timeout } before it tries another server, so a write can be late even if Raft recovers quickly.
@@ -203,17 +203,17 @@ measure-advise-raise = Raise “{ $name }”.
 measure-advise-random = Equal timeouts split the vote; timeout={ $timeout } makes them random.
 measure-advise-one-fault = For a single fault, set “duration” to 1.5 times “every”.
 measure-advise-loss = Lower “loss”, so that some messages arrive.
-measure-advise-timeout = A round of votes can outlast the election timeout. Raise “timeout”.
+measure-advise-timeout = Collecting votes can take longer than the election timeout. Raise “timeout”.
 measure-advise-events = { $metric ->
     [availability] Lower “duration”, or raise “within”.
    *[other] Lower “limit”, or use longer timeouts.
 }
-measure-advise-skipped = For equal faults, raise “every” and “duration”.
+measure-advise-skipped = To even out the faults, raise “every” and “duration”.
 measure-advise-retries = { $has_loss ->
     [yes] Set clientLoss=0 to lose only Raft's messages.
    *[no] “clientTimeout” sets that wait.
 }
-measure-advise-check-quorum = With checkQuorum=yes, it steps down.
+measure-advise-check-quorum = With checkQuorum=yes, that leader steps down.
 measure-advise-client-timeout = Lower “clientTimeout”.
 measure-advise-client-latency = Set clientLatency=0 to leave it out.
 measure-advise-defaults = Set defaults=2 to leave that out.
@@ -231,7 +231,7 @@ measure-preset = { $name ->
     [continent] Which timeout keeps a cluster available?
    *[other] Your own experiment
 }
-measure-about = Plot what usually happens, and watch any one of the trials.
+measure-about = Plot what usually happens and watch any one of the trials.
 measure-choose = Experiment
 measure-plot = The plot. Left and right move along a curve, up and down change the curve, and Enter opens the trial.
 measure-predict-first = The trials begin when you have answered.
@@ -246,7 +246,7 @@ measure-column = { $name ->
    *[unfinished] Unfinished
 }
 measure-save = Save as { $format }
-measure-not-saved = The browser did not take the file. Allow downloads, and try again.
+measure-not-saved = The browser did not save the file. Allow downloads and try again.
 measure-copy = Copy link
 measure-not-copied = The link is in the address bar: copy it from there.
 measure-change = Change the experiment
@@ -259,11 +259,11 @@ measure-back = Back to the plot
 
 measure-no-experiment = There is no experiment “{ $name }”. The experiments are { $metrics }, and the ready-made ones are { $presets }.
 measure-is-preset = “{ $name }” sets a cluster's options. Name an experiment such as failover, and add preset={ $name }.
-measure-is-experiment = that is an experiment, whose name comes first, in place of failover, commit or availability
+measure-is-experiment = that is an experiment, so its name goes first, in place of failover, commit or availability
 measure-too-long = An experiment can have at most { $most } characters.
 measure-misspelled = There is no parameter “{ $name }”. Did you mean “{ $near }”?
 measure-unknown = There is no parameter “{ $name }”. Besides a run's options, such as latency and preVote, there are { $known }.
-measure-link-usage = “{ $name }” is no single link or disk. Write latency.S1-S4=10, loss.S1>S4=5 for one direction, or disk.S3=100. All other parameters, such as the timeout, are the same for all servers.
+measure-link-usage = “{ $name }” is not a single link or disk. Write latency.S1-S4=10, loss.S1>S4=5 for one direction, or disk.S3=100. All other parameters, such as the timeout, are the same for all servers.
 measure-enter-leader = enter a server such as S3, or a site such as B
 measure-enter-sites = it needs sites, such as sites=2+2+1
 measure-defaults = defaults cannot be “{ $value }”: use 1 or 2.
@@ -271,7 +271,7 @@ measure-no-server = There is no { $server } in a cluster of { $servers }. Raise 
 measure-no-site = There is no site { $site }. Give every setting enough sites, as in sites=2+2+1.
 measure-site-needs-fault = “site” says where fault=crashSite or fault=cutSite strikes. To place the servers, use “sites”.
 measure-site-already-down = The site that the fault hits is down already. Choose another “site”.
-measure-cannot-vary = “{ $name }” is the same for all settings, and can't be varied.
+measure-cannot-vary = “{ $name }” is the same for all settings and can't be varied.
 measure-needs-sites = { $what } needs at least two sites.
 measure-leader-and-down = { $is_failover ->
     [yes] In a failover, the leader must be in the site that goes down.
@@ -289,19 +289,19 @@ measure-vary-usage = Name a parameter and its values, as in vary=election=150-15
 measure-slider-usage = Name a parameter and a rising range of whole numbers in braces, as in slider=election=150-{"{"}150..600{"}"}.
 measure-no-slider = This experiment has no slider to move.
 measure-off-slider = The slider cannot be at “{ $value }”: use { $least } to { $most }.
-measure-too-many-settings = These are { $count } settings. Compare at most { $most }, including the slider's.
+measure-too-many-settings = That makes { $count } settings. Compare at most { $most }, including the slider's.
 measure-no-majority = With { $down } of { $servers } servers down, no majority is left. { $is_site ->
     [yes] To survive the loss of a site, keep fewer than half of the servers in it.
    *[no] { $down ->
-        [one] It takes 3 servers to outlast the loss of one.
-       *[other] Use more servers, or fewer down.
+        [one] It takes 3 servers to survive the loss of one.
+       *[other] Use more servers or take fewer of them down.
     }
 }
 measure-no-crash = The leader that crashes counts as down, so down must be at least 1. For an election with all servers, add timers=fresh.
-measure-no-stable-leader = The heartbeat must be shorter than the least election timeout, or there is no lasting leader to crash.
+measure-no-stable-leader = The heartbeat must be shorter than the minimum election timeout, or there is no stable leader to crash.
 measure-too-short = The duration must be longer than “every” and “within”.
 measure-fault-needs = This fault needs at least { $least } servers.
-measure-claim-usage = “{ $text }” is no comparison such as median(1) < 400 or p99(1) > 2 * median(1). Use best, median, p99, worst, mean or unfinished, with a curve from 1 to { $curves }.
+measure-claim-usage = “{ $text }” is not a comparison such as median(1) < 400 or p99(1) > 2 * median(1). Use best, median, p99, worst, mean or unfinished, with a curve from 1 to { $curves }.
 
 ## In lessons
 

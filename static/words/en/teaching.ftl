@@ -12,7 +12,7 @@ sheet-assumptions = The cluster has { $servers ->
     [one] 1 server
    *[other] { $servers } servers
 }. All rules are on, no message is in flight, there is no partition, and crashed servers may restart.
-sheet-definitions = A cell holds the term of an entry. An entry is safe if every future leader has it, doomed if none has it, and otherwise open. The leader has just been elected, and goes back one entry at a time.
+sheet-definitions = Each cell holds an entry's term. An entry is safe if every future leader has it, doomed if no future leader has it, and open otherwise. The leader has just been elected and goes back one entry at a time.
 sheet-server = { $server }: { $role ->
     [leader] leader
     [candidate] candidate
@@ -27,7 +27,7 @@ sheet-server = { $server }: { $role ->
    *[no] {""}
 }, { $log ->
     [any] any log.
-    [last] last entry at index { $last_index }, of term { $last_term }.
+    [last] last entry at index { $last_index }, from term { $last_term }.
     [empty] empty log.
    *[terms] log { $terms }.
 }
@@ -36,7 +36,7 @@ sheet-question = { $question ->
     [occurs] Can this state occur?
     [elections] Who can win an election in a new term, and with whose votes?
     [entries] Is each entry safe, open or doomed?
-   *[repairs] What does the leader send to each follower until it is repaired?
+   *[repairs] What does the leader send to each follower until the follower's log is repaired?
 }
 sheet-occurs = { $verdict ->
     [yes] Yes, in a run of { $steps ->
@@ -44,7 +44,7 @@ sheet-occurs = { $verdict ->
        *[other] { $steps } moves
     }.
     [no] No.
-   *[unknown] Not known: neither a run to it nor a reason against it was found.
+   *[unknown] Not known: the search found neither a run that reaches this state nor a reason why it is impossible.
 }
 sheet-candidate = { $verdict ->
     [yes] { $server } can win, with the votes of { $votes }.
@@ -61,7 +61,7 @@ sheet-range = { $several ->
 }
 sheet-entry = Term { $term }, { $entries }, on { $servers }: { $fate ->
     [safe] safe.
-    [open] open. It stays with { $with } as leader, and not with { $against }.
+    [open] open. It survives with { $with } as leader, but not with { $against }.
     [later] open, since a repair or a new entry can change who can win.
     [doomed] doomed.
    *[unknown] not known. It depends on what was left out, or the search ended at its limit.
@@ -70,8 +70,8 @@ sheet-no-entries = There are no entries.
 sheet-no-logs = Not known, since logs are missing.
 sheet-no-such-log = There is no answer, since no server can be in this state.
 sheet-no-leader = There is no leader to repair the logs. Mark one, as in { $server }:L.
-sheet-repairs = { $leader } has just been elected, and goes back one entry at a time. Each request is given as prevLogIndex/prevLogTerm.
-sheet-leader-term = No term was given for { $leader }, so it is taken to have won a new one. If it still leads term { $term }, { $follower } rejects its first request, and { $leader } steps down.
+sheet-repairs = { $leader } has just been elected and goes back one entry at a time. Each request is given as prevLogIndex/prevLogTerm.
+sheet-leader-term = No term was given for { $leader }, so it is assumed to have won a new term. If it is still the leader for term { $term }, { $follower } rejects its first request and { $leader } steps down.
 sheet-repair = { $follower } { $rejections ->
     [0] {""}
    *[other] rejects { $rejected }, then{" "}
@@ -86,7 +86,7 @@ sheet-repair = { $follower } { $rejections ->
     [0] {""}
    *[other] {" "}Its log stays longer by { $surplus } until the leader appends an entry.
 }
-sheet-deposed = { $follower } has a later term, so it rejects the first request and { $leader } steps down.
+sheet-deposed = { $follower } has a higher term, so it rejects the first request and { $leader } steps down.
 
 ## Handouts
 
@@ -100,7 +100,7 @@ handout-options = Options: { $options }.
 handout-rules = Rules that are off: { $rules }.
 handout-refused = Without effect: { $action }.
 handout-arrives = { $to } receives { $kind } from { $from }: { $fields }.
-handout-reply = { $to } receives the reply of { $from }.
+handout-reply = { $to } receives { $from }'s reply.
 handout-lost = A message from { $from } to { $to } is lost.
 handout-no-arrival = A message is delivered.
 
@@ -114,14 +114,14 @@ hand-in-saved = Saved as { $file }. Give this file to your teacher.
 
 grade-bad-stages = “{ $text }” is not a range of stages. Write one such as 1-3, within 1 to { $most }.
 grade-outside-course = { $target } is not a file within the course's folder.
-grade-link-outside-course = The link { $address } leads to no file within the course's folder. Write a path from this file, such as quiz.md.
+grade-link-outside-course = The link { $address } doesn't lead to a file within the course's folder. Write a path from this file, such as quiz.md.
 grade-bad-course-address = The page does not understand “?{ $query }”. Its addresses look like ?write&stages=1-3, ?measure=figure-16, ?show=figure-8 and ?servers=7.
 grade-bad-course-parameter = ‘{ $name }={ $value }’ in this address has no effect ({ $why }).
 grade-no-such-example = There is no example “{ $name }”. There are: { $names }.
 grade-words-beside-link = An assignment begins with its link. Put other words into the link's text, or after the link.
 grade-not-returnable = Only a lesson of your own can be marked “(returned)”. To grade a built-in lesson or code, write “(assignment)”.
 grade-title = Grade a class
-grade-about = Drop the lesson or your course's folder, and the folder or zip from Moodle or Canvas here, or choose them. Nothing leaves this computer.
+grade-about = Drop or choose two things here: your lesson or course folder, and the folder or zip from Moodle or Canvas. Nothing leaves this computer.
 grade-choose = Choose the lesson …
 grade-files = Choose files
 grade-folder = Choose a folder
@@ -132,33 +132,33 @@ grade-missing = { $lesson ->
 grade-working = Grading
 grade-save = Save for Excel
 grade-refused = { $file }: { $why }
-grade-students-copy = This is the students' copy, which has no answers. Use your own file of the lesson.
-grade-too-many = There are more than { $most } files. Unpack them, and grade them in parts.
+grade-students-copy = This is the students' copy, which has no answers. Use your own copy of the lesson.
+grade-too-many = There are more than { $most } files. Unpack them and grade them in parts.
 grade-unpacks-too-large = The archives unpack to more than { $megabytes } MB. Grade the class in parts.
 grade-unreadable = it can't be read ({ $why })
 grade-zip-damaged = The zip archive is damaged or incomplete. Download it again.
 grade-zip-empty = The zip archive is empty.
-grade-zip-encrypted = The zip archive has a password. Unpack it, and grade the folder.
-grade-zip-method = The zip archive uses a rare compression. Unpack it, and grade the folder.
+grade-zip-encrypted = The zip archive has a password. Unpack it and grade the folder.
+grade-zip-method = The zip archive uses a rare compression method. Unpack it and grade the folder.
 grade-unread = the progress in this lesson can't be read ({ $why }); a later version may have saved it
 grade-not-begun = the lesson ‘{ $lesson }’ was not begun
 grade-other-version = another version of the lesson ‘{ $lesson }’ was done; grade against that version's file{ $is_published ->
     [yes] : give it as the assignment, with the address { $address }
    *[no] {""}
 }
-grade-other-lesson = the work is on another lesson than ‘{ $lesson }’, or on another version of it
-grade-other-title = the work is on a lesson with the same steps and another title; grade against that file
+grade-other-lesson = the work is on a lesson other than ‘{ $lesson }’, or on another version of it
+grade-other-title = the work is on a lesson with the same steps but a different title; grade against that file
 grade-other-name = the work is on ‘{ $name }’, which has the same steps; give the lesson's file that name to grade it
 grade-other-folder = the work is on { $names }, { $is_published ->
     [yes] another lesson of this name
    *[no] and it is not clear whether that is this lesson
-}; if it is this one, give that address
+}; if that is the lesson you are grading, give its address
 grade-namesakes = it is not clear which of { $names } is this lesson; give its address
 grade-ambiguous = there is different work on { $count } lessons with these steps and this name or title, and it is not clear which counts
 grade-other-copy = work on another copy with this title and these steps was not counted
 grade-address = Students opened this lesson at
 grade-address-unknown = an unknown address
-grade-inner-too-large = This archive unpacks to more than { $megabytes } MB. Unpack it, and grade the student's file alone.
+grade-inner-too-large = This archive unpacks to more than { $megabytes } MB. Unpack it and grade the student's file alone.
 grade-no-id = { $file } is not in the file for { $platform }: { $why }.
 grade-id-missing = its name does not say whose it is
 grade-id-conflict = its path has the IDs of two students, { $one } and { $other }. Rename the archive or the file that is not theirs
@@ -166,23 +166,23 @@ grade-id-ambiguous = its name has three numbers in a row, so the student's ID ma
 grade-id-anonymous = an anonymous download has no usable IDs
 grade-id-joined = the student's name ends in digits, so it is not clear where the ID begins in “{ $text }”. Put a hyphen before the ID
 grade-id-team = “{ $name }” looks like a team, whose ID Moodle would ignore or take for a student's
-grade-class-archive = { $file } is named like one student's archive, but has the files of several. It was read as a part of the class.
-grade-nested-too-deep = This archive lies too deep in other archives. Unpack it, and grade its files.
+grade-class-archive = { $file } is named like one student's archive but contains several students' files. It was read as part of the class's download.
+grade-nested-too-deep = This archive is nested too deeply in other archives. Unpack it and grade its files.
 grade-no-mark = { $name } ({ $id }) is left out: { $cause ->
     [conflict] their files have different marks.
     [partly] some of their work was not graded.
    *[none] none of their files was graded.
 }
 grade-absent = { $name } ({ $id }) has not begun { $titles }. { $is_moodle ->
-    [yes] The sum counts that as 0.
+    [yes] That counts as 0 in the sum.
    *[no] The cell is empty, which clears a grade that Canvas already has.
 }
 grade-moodle-zero = { $name } ({ $id }) has 0 points, which recent versions of Moodle skip. Enter that mark by hand.
 grade-moodle-sum = Moodle's worksheet takes one mark, so the file has the sum of all columns, out of { $most }.
-grade-moodle-ids = { $name } has two IDs, { $one } and { $other }, and so two rows. Moodle's IDs belong to one assignment: unless these are two students, grade each download alone, for its own assignment.
+grade-moodle-ids = { $name } has two IDs, { $one } and { $other }, and so two rows. A Moodle ID is valid for only one assignment. Unless these are two different students, grade each download separately, for its own assignment.
 grade-canvas-quiz = In uploads to a quiz, Canvas joins each student's name and ID. If a name ends in a digit, put a hyphen before the ID in that file's name.
 grade-canvas-total = Canvas skips the column “{ $title }”, because “{ $words }” is the name of one of its totals. Rename the assignment here and in Canvas.
-grade-canvas-title = Canvas takes the { $id } in “{ $title }” for the ID of an assignment. If it is not, change that heading.
+grade-canvas-title = Canvas takes the { $id } in “{ $title }” for the ID of an assignment. If it is not an ID, change that heading.
 grade-system-files = System files left out, such as .DS_Store: { $system }.
 grade-no-outline = This folder has no course.md, which says what the assignments are.
 grade-no-assignments = { $is_empty ->
@@ -190,7 +190,7 @@ grade-no-assignments = { $is_empty ->
    *[no] Nothing can be graded. { $reasons }
 }
 grade-no-column = { $title } has no column: { $why }
-grade-idle-marker = Line { $line } of course.md gives no column: “(assignment)” has to end an item's own line, spelt just so.
+grade-idle-marker = Line { $line } of course.md doesn't add a column: “(assignment)” has to be spelt exactly like that and come at the end of an item's own line.
 grade-guessed-marker = Line { $line } of course.md is taken to mark an assignment. The marker is spelt “(assignment)”, at the end of an item's own line.
 grade-course-files = Files read as the course's own: { $count }
 grade-not-gradable = Only a lesson or code can be an assignment.
@@ -203,7 +203,7 @@ grade-code-title = { $is_all ->
 }
 grade-no-work = { $has_lessons ->
     [yes] it has no work on these assignments
-   *[no] it holds no server
+   *[no] it doesn't contain a server
 }
 grade-marks-differ = { $title }: { $files } differ in { $count ->
     [one] step
@@ -216,7 +216,7 @@ grade-attempt = { $file } ({ $points ->
     [one] 1 point
    *[other] { $points } points
 })
-grade-flawed-lesson = { $flaw } Marks may be wrong until this flaw of the lesson is mended.
+grade-flawed-lesson = { $flaw } Marks may be wrong until this flaw in the lesson is fixed.
 grade-whole-course = The whole course was graded, so these marks can differ from those of an earlier download. To grade only the assignment that this download is for, add --only and its file or title.
 grade-which = Which assignments is this download for?
 grade-which-note = { $is_chosen ->
@@ -227,7 +227,7 @@ grade-choice = { $name } (“{ $title }”)
 grade-flawed-choice = { $name } (which can't be graded: { $why })
 grade-bad-choice = { $is_ambiguous ->
     [yes] “{ $typed }” fits several assignments.
-   *[no] “{ $typed }” is no assignment of this course.
+   *[no] “{ $typed }” is not an assignment in this course.
 } Choose from { $choices }.
 grade-course-column = { $column ->
     [file] Files
@@ -243,7 +243,7 @@ grade-course-summary = Graded: { $graded } of { $rows }. Files read: { $files }.
 }
 grade-only-kit = it is Wavetank's kit, without a server
 grade-no-verdict = the sandbox gave no verdict
-grade-server-skipped = skipped, and so without a point: stage { $stages }
+grade-server-skipped = skipped, so no points were given: stage { $stages }
 grade-server-failed = stage { $stage } fails: { $verdict }
 grade-save-for = Save for { $platform }
 grade-waiting = it has not been run yet
@@ -305,7 +305,7 @@ edit-unsaved = The marks below include { $count ->
 } that you made here. Save { $file } beside your lessons and publish again, so that students see the same result.
 edit-save = Save decisions
 edit-undo = Undo the last decision
-grade-other-text = done with another text of the lesson, and recognised by its runs
+grade-other-text = done with a differently worded lesson and recognised by its runs
 grade-edited = the file was edited after it was saved
 grade-no-digest = the file's digest is missing, so it was edited
 grade-outcome = step { $step }: the run { $outcome ->
@@ -329,7 +329,7 @@ grade-column = { $column ->
 }
 grade-summary = Graded: { $graded } of { $files }.{ $graded ->
     [0] {""}
-   *[other] {" "}Mean of the points: { $mean }.
+   *[other] {" "}Mean points: { $mean }.
 }{ $system ->
     [0] {""}
    *[other] {" "}{ grade-system-files }
