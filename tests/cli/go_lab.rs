@@ -99,7 +99,7 @@ mod slow {
         let out =
             wavetank(&[&test[..], &["log=nowhere", "--seeds", "0..2", "--out-dir", shards]].concat()).out;
         let limit = "In 2 runs, the solution was tested only as a black box.";
-        assert!(out.contains(limit) && out.contains("because no field of it fits log"), "{out}");
+        assert!(out.contains(limit) && out.contains("because none of its fields matches log"), "{out}");
         assert!(wavetank(&["merge", shards]).out.contains(limit));
         assert!(
             fs::read_to_string(folder.join("shard-1-of-1.json")).unwrap().contains(r#""steps judged":0"#)

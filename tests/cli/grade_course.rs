@@ -132,7 +132,7 @@ fn a_course_that_cannot_be_graded_says_why() {
         ("in", 2, "no course.md"),
         ("plain", 2, "No line of course.md is marked"),
         ("lost", 1, "gone.md has no column: Its file is not"),
-        ("typo", 1, "Line 2 of course.md gives no column"),
+        ("typo", 1, "Line 2 of course.md doesn't add a column"),
         ("meant", 0, "Line 1 of course.md is taken to mark an assignment"),
         ("vote", 2, "vote has no column: No built-in lesson of this name"),
         ("c --address course/a/quiz.md", 2, "--address is for one lesson"),
@@ -225,7 +225,7 @@ fn an_assignment_is_chosen_as_a_teacher_would_type_it() {
         ("lab 1|1-3|Stages 1 to 3|write 1–3|?write&stages=1-3", "Section,Lab 1\n"),
         ("4|stage 4", "Section,\"Raft, stages 4\"\n"),
         ("quiz", "fits several"),
-        ("|1-2|Lab 2|x/quiz.md", "is no assignment"),
+        ("|1-2|Lab 2|x/quiz.md", "is not an assignment"),
     ] {
         for name in names.split('|') {
             let course = CourseGrader::new(&paths, &read, &[name.into()], Some(|_, _| Vec::new()));
@@ -364,5 +364,5 @@ fn the_better_server_counts_once_all_are_tested_and_every_file_has_a_result_or_a
     assert_eq!(table[2][2..5], ["3", "python", "1"]);
     let notes = &table[2][5];
     assert!(notes.contains("stage 1 and 2") && notes.contains("wavetank.py: not graded: it is"), "{notes}");
-    assert_eq!(table[3][2..], ["", "", "", "not graded: it holds no server"]);
+    assert_eq!(table[3][2..], ["", "", "", "not graded: it doesn't contain a server"]);
 }

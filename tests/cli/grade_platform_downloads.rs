@@ -161,15 +161,15 @@ fn mended_prose_keeps_the_marks_and_another_lesson_earns_none() {
     for (work, name, text, expected) in [
         (&own, "any.md", &mended, "1 of 2    1 of 1     2 of 3\n"),
         (&in_course, "week5.zh.md", &retitled, "1 of 2    1 of 1     2 of 3\n"),
-        (&old, "week5.md", &mended, "1 of 2    1 of 1     2 of 3    done with another text of the lesson"),
+        (&old, "week5.md", &mended, "1 of 2    1 of 1     2 of 3    done with a differently worded lesson"),
         (&own, "week5.md", &rekeyed, "not graded: another version"),
         (&in_course, "week5.md", &rekeyed, "not graded: another version"),
-        (&old, "week5.md", &rekeyed, "not graded: the work is on another lesson"),
+        (&old, "week5.md", &rekeyed, "not graded: the work is on a lesson other than"),
         (
             &own,
             "week6.md",
             &retitled,
-            "not graded: the work is on a lesson with the same steps and another title",
+            "not graded: the work is on a lesson with the same steps but a different title",
         ),
         (&in_course, "week6.md", &retitled, "not graded: the work is on ‘week5’"),
         (

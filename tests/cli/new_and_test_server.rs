@@ -123,7 +123,7 @@ fn a_habit_is_a_note_and_fails_only_with_strict() {
     let lenient = in_folder(&folder, "test --stage 1 --step-limit 60s -- python3 server.py");
     assert_says(
         &lenient.out,
-        &["passed", "Note: S1 has already voted for S2", "No more than a lost message"],
+        &["passed", "Note: S1 has already voted for S2", "no more harm than a lost message"],
     );
     let strict = in_folder(&folder, "test --stage 1 --strict --step-limit 60s -- python3 server.py");
     assert_says(&strict.out, &["FAILED", "(grantVote)", "Repeat: wavetank test --stage 1 --strict"]);

@@ -168,7 +168,7 @@ fn an_excerpt_says_why_a_vote_was_refused_and_guesses_no_earlier_role() {
         expect_exit(&["open", &path], 0)
     };
     let out = tell(9);
-    assert!(out.contains("refuses to vote for b2, because it has a more up-to-date log"), "{out}");
+    assert!(out.contains("denies its vote to b2, because it has a more up-to-date log"), "{out}");
     assert!(out.starts_with("etcd: 3 servers") && !out.contains("steps down"), "{out}");
     assert!(!tell(20).contains("more up-to-date log"));
 }

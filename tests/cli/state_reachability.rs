@@ -7,7 +7,7 @@ use wavetank::timeline::{Recording, Run};
 /// Two logs with an entry of term 3, and different entries before it.
 const IMPOSSIBLE: &str = "S1:F3 1122 / S2:F3 113 / S3:F3 11223";
 const AGAINST: &str = "With all rules on, Raft cannot reach this state from a fresh cluster of these servers:
-  - The entries of term 3 begin at index 3 on S2 but at index 5 on S3. A single leader appended them all, one after the other (§5.3).\n";
+  - The entries from term 3 begin at index 3 on S2 but at index 5 on S3. A single leader appended them all, one after the other (§5.3).\n";
 /// S1 created the entry but is a follower in the same term, which requires a restart.
 const RESTARTED: &str = "S1:F1 1 / S2:F1 / S3:F0";
 
@@ -45,7 +45,7 @@ fn no_run_is_looked_for_to_a_state_that_something_speaks_against() {
     let two = ["reach", "S1:L1 / S2:L1 / S3:F1", "--off", "oneVotePerTerm"];
     let CommandOutput { code, out, err } = wavetank(&two);
     assert!(code == 0 && out.starts_with("Found in 4 moves ("), "{out}");
-    assert!(err.contains("both lead term 1"), "{err}");
+    assert!(err.contains("both leaders for term 1"), "{err}");
     assert!(out.contains("Election Safety was violated"), "{out}");
 }
 

@@ -31,13 +31,13 @@ fn a_rule_that_was_never_used_gets_no_all_clear() {
         expect_exit(&["merge", &shards], 0),
         run("search --goal violated --terms 1 --logs 1 --off jointPhase", 1),
     ] {
-        assert!(out.contains("It needs membership changes") && !out.contains("All properties held"), "{out}");
+        assert!(out.contains("needs membership changes") && !out.contains("All properties held"), "{out}");
         assert!(out.ends_with("wavetank fuzz --plan all --off jointPhase\n"), "{out}");
     }
     assert!(run(&format!("{fuzz} --json"), 0).contains(r#""untested":["jointPhase"]"#));
     assert!(
         run("fuzz --seeds 0..2 --length 2s --servers 1 --off oneVotePerTerm", 0)
-            .contains("No run came to a decision")
+            .contains("no run reached a decision")
     );
 }
 
@@ -63,7 +63,7 @@ fn a_literal_start_keeps_its_violation_and_gets_the_blame() {
     };
     let lesson = wavetank::learn::lesson::parse(&write("S1:L2 12 / S2:F2 1 / S3:F1 1")).unwrap();
     let out = expect_exit(&["lesson", "check", &path], 0);
-    assert!(out.contains("Election Safety is violated here with all rules on"), "{out}");
+    assert!(out.contains("Election Safety is violated here even with all rules on"), "{out}");
     write(out.lines().find_map(|line| line.split_once("Write: ")).unwrap().1);
     assert_eq!(expect_exit(&["lesson", "check", &path], 0), format!("{path}: good\n"));
 
@@ -78,7 +78,7 @@ fn an_unknown_log_is_not_empty_and_last_indexes_are_no_entries() {
     assert_ne!(answer("(unknown)"), answer("(empty)"));
     let table = "| Server | Last term | Last index |\n| S1 | 2 | 3 |\n| S2 | 2 | 4 |\n| S3 | 1 | 5 |";
     let sheet = expect_exit(&["sheet", table], 0);
-    assert!(sheet.contains("S1: follower, last entry at index 3, of term 2."), "{sheet}");
+    assert!(sheet.contains("S1: follower, last entry at index 3, from term 2."), "{sheet}");
     assert!(sheet.contains("S1 can win") && sheet.contains("S3 cannot win"), "{sheet}");
 }
 
@@ -126,7 +126,7 @@ fn a_winner_is_not_said_to_need_all_its_crashed_voters() {
 
 #[test]
 fn a_repair_says_when_it_rests_on_a_term_that_was_not_given() {
-    let is_said = |state| expect_exit(&["sheet", state], 0).contains("If it still leads term 2, S3 rejects");
+    let is_said = |state| expect_exit(&["sheet", state], 0).contains("If it is still the leader for term 2, S3 rejects");
     assert!(is_said("S1:L 12 / S2 12 / S3:F5 1"));
     assert!(!is_said("S1:L6 12 / S2 12 / S3:F5 1") && !is_said("S1:L 12 / S2 12 / S3:F2 1"));
 }

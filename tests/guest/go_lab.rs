@@ -298,7 +298,7 @@ mod slow {
     #[ignore = "slow"]
     fn a_vote_that_make_clears_is_told_from_one_that_was_saved_too_early() {
         let GuestTestFailure { verdict, script, .. } = fail("makeClearsVote", GoLabPart::C);
-        assert!(verdict.sentence.contains("but Make gives back -1"), "{verdict:?}");
+        assert!(verdict.sentence.contains("but Make restores -1"), "{verdict:?}");
         assert!(!verdict.sentence.contains("without having saved"), "{verdict:?}");
         let effects = [
             "saves at raft.go:",
@@ -320,7 +320,7 @@ mod slow {
         let verdict = tested.outcome.failure.unwrap().verdict;
         assert_eq!(verdict.check, "quorumOfAll");
         assert!(
-            verdict.sentence.contains("may count a refusal, count a vote from an earlier election, or "),
+            verdict.sentence.contains("may count a denied vote, count a vote from an earlier election, or "),
             "{verdict:?}"
         );
     }
@@ -491,7 +491,7 @@ mod slow {
         for (field, path, why) in [
             ("commitIndex", "base", "its commitIndex does not fit"),
             ("currentTerm", "votes", "GetState's term"),
-            ("log", "snapshot", "no field of it fits log. --field log=snapshot is refused"),
+            ("log", "snapshot", "none of its fields matches log. --field log=snapshot is refused"),
         ] {
             let tested = with_suite("", &[(field, path)], |suite| test(suite, GoLabPart::B, 0..1));
             assert_eq!((tested.judged, tested.outcome.failure), (0, None), "{field}");

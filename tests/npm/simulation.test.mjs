@@ -59,7 +59,7 @@ test("a run may start in any state, and says what speaks against it", () => {
   const state = "S1:F3 1122 / S2:F3 113 / S3:F3 11223";
   const run = new Simulation({ start: state });
   const [why, ...more] = run.objections();
-  assert.match(why, /^The entries of term 3 begin at index 3 on S2 but at index 5 on S3\. .* \(§5\.3\)\.$/);
+  assert.match(why, /^The entries from term 3 begin at index 3 on S2 but at index 5 on S3\. .* \(§5\.3\)\.$/);
   assert.deepEqual(more, []);
   // It is about the start, whatever has happened since, and travels with the run.
   run.runFor(5000);
@@ -80,7 +80,7 @@ test("a run that leads to a state is looked for, within bounds", () => {
   assert.deepEqual(servers.map(({ log }) => log.map(({ term }) => term)), [[1], [1, 1, 2], [1, 1, 3]]);
   const against = Simulation.reach("S1:L2 / S2:L2 / S3:F2");
   assert.equal(against.recording, null);
-  assert.match(against.objections[0], /both lead term 2/);
+  assert.match(against.objections[0], /both leaders for term 2/);
   const none = Simulation.reach("S1:F0 / S2:F2 1 / S3:F2 1 c1", { states: 1 });
   assert.deepEqual([none.recording, none.objections, none.steps], [null, [], []]);
   assert.match(none.sentence, /A longer run may/);

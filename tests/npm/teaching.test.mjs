@@ -137,7 +137,7 @@ test("a teacher publishes the course of docs/first-course.md, two students do it
   await drop(page, { "quiz.md": teacher("weekly/week2/quiz.md"), "a.json": teacher("both-right.json"), "b.json": teacher("only-week1.json") });
   await page.getByText("Graded: 0 of 2.").waitFor();
   await page.getByLabel("Students opened this lesson at").selectOption("course/week2/quiz.md");
-  await page.getByText("Graded: 1 of 2. Mean of the points: 1.0.").waitFor();
+  await page.getByText("Graded: 1 of 2. Mean points: 1.0.").waitFor();
   await drop(page, { "week1.md": LESSON });
 
   const many = zip(Object.fromEntries(Array.from({ length: 500 }, (_, number) => [`${number}/work.json`, ada])));

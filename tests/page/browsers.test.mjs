@@ -172,7 +172,7 @@ describe("in a browser that ignores the sandbox's policy", () => {
     await page.route("**/guest.html", (route) => route.fulfill({ contentType: "text/html", body }));
   }
 
-  for (const [language, warning] of withLong([["en", /can't keep code away from the network/]], [["zh", /无法把代码与网络/]])) {
+  for (const [language, warning] of withLong([["en", /can't isolate code from the network/]], [["zh", /无法把代码与网络/]])) {
     test(`the editor opens with a warning, and nothing runs (${language})`, async (t) => {
       const page = await open(t, { query: `?write&lang=${language}`, tools: false, prepare });
       const atFirst = await page.waitForFunction(() => document.querySelector(".write-code")?.textContent);

@@ -191,7 +191,7 @@ test("every majority that would elect a server without the entry includes one th
   assert.deepEqual(await readResult(), ["Tap servers to pick a majority.", ""]);
   await findServer("S1").press("Enter");
   assert.deepEqual(await readResult(), [
-    "S1 is in both groups, and denies its vote: S5 loses.",
+    "S1 is in both groups and denies its vote, so S5 loses.",
     "S5's log (term 1, index 1) is less up to date than S1's (term 2, index 2).",
   ]);
 

@@ -210,7 +210,7 @@ test("when the page itself fails, it offers the run, and a reload goes on with i
   await page.evaluate(() => sessionStorage.setItem("wavetank.tries", "2"));
   await reload(page);
   await call(page, "pause");
-  await note(page, "crashed the page again, so this is a new one");
+  await note(page, "crashed the page again, so a new run has started");
   assert.deepEqual(await actions(page), []);
   await list(page);
   await until(page, (all) => all.some((text) => text.startsWith("Seed 7 | ") && text.includes("1 action")), "it is in the list");
@@ -508,7 +508,7 @@ async function reloadWithoutStorage(page) {
   await page.reload();
   await started(page);
   await call(page, "pause");
-  await note(page, "storage is slow, so this is a new run");
+  await note(page, "storage is slow, so a new run has started");
 }
 
 test("a slow storage does not block the start, and the tab's run opens when it answers", async (t) => {
@@ -536,7 +536,7 @@ test("a stuck storage is called slow, not forbidden, and no run from that time i
   const unblock = await blockStorage(page);
   await reloadWithoutStorage(page);
   await act(page, "S3");
-  await note(page, "storage is slow, and the Runs list has to wait");
+  await note(page, "storage is slow, so the Runs list may take a while");
   await reloadWithoutStorage(page);
   await act(page, "S4");
 

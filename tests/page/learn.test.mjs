@@ -122,7 +122,7 @@ test("Figure 2 lights the rules that decided last, and tells their last decision
   assert.match(await line.locator(".rust mark").innerText(), /step\.guard\(Rule::OneVotePerTerm, /);
   const unused = page.locator("[data-line=commitOnlyCurrentTerm]");
   await unused.getByRole("button").first().click();
-  await unused.getByText("This rule has made no recent decisions.").waitFor();
+  await unused.getByText("This rule hasn't made any decisions recently.").waitFor();
   await page.locator("[data-do=which-rule]").click();
   await page.locator(".figure2 .reply").getByText(/S\d.+\. Which rule decided that\? Click it\.$/).waitFor();
   await line.getByRole("checkbox").click();

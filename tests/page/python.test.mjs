@@ -40,7 +40,7 @@ const FLOODS = withLong(
   ],
   [
     ["sum(range(10**12))", /did not return within 2 s/, false],
-    ["all = []\n        while True: all.append(bytearray(1 << 20))", /ran out of memory|used up the memory/, false],
+    ["all = []\n        while True: all.append(bytearray(1 << 20))", /ran out of memory/, false],
   ],
 );
 

@@ -60,7 +60,7 @@ test("causes are followed one by one, and back; an event is shown at its moment"
   const page = await elected(t);
   await server(page, "S2").click();
   await panel(page).getByRole("button", { name: "Why is S2 the leader?" }).click();
-  assert.match(await answered(page), /^S2 was elected leader of term 1 at /);
+  assert.match(await answered(page), /^S2 was elected leader for term 1 at /);
   await panel(page).getByRole("button", { name: "Why did S2 start an election?" }).click();
   await panel(page).getByRole("heading", { name: "Why did S2 start an election?" }).waitFor();
   assert.match(await answered(page), /^S2 timed out at /);

@@ -103,7 +103,7 @@ test("missing or damaged words, lists and stored runs are explained", async (t) 
   await showPanel(page, "Legend");
   await page.locator("[data-do=show-lessons]").click();
   await page.locator('.course-map input[accept^=".json"]').setInputFiles(upload("progress.json", "[]"));
-  await notice(page, "This file contains no lesson progress: it is some other JSON.");
+  await notice(page, "This file contains no lesson progress because it is some other JSON.");
 
   // The list still has a run that the storage has lost.
   await visit(page, "?seed=7");
@@ -147,7 +147,7 @@ test("a lesson of one's own says when it cannot be stored, solved, linked or jud
   await choose(page, "alone.md", lesson(`Go on.\n\n${noise(1000)}`));
   await notice(page, "This browser could not store the lesson, so it will be gone when you reload.");
   await button(page, "Hint").click();
-  await shows(page, "The search found no solution within its limits, but there may be one.");
+  await shows(page, "The search didn't find a solution within its limits, but there may still be one.");
   await page.route(/worker-\w+\.js/, (route) => route.fulfill({ contentType: "text/javascript", body: 'postMessage("damaged")' }));
   await button(page, "Hint").click();
   await shows(page, /^The search could not run\. The worker's answer could not be read: /);

@@ -97,7 +97,7 @@ test("Enter, a side's button and a server's buttons send what the field holds, a
   }
   const sent = (await actions(page)).slice(1).map(({ submit: { client, op } }) => `${client} ${op.put?.key ?? `${op.get.key}?`}`);
   assert.deepEqual(sent, ["C14 a", "C11 b", "C11 c", "C15 d", "C15 b?", "C15 d?"]);
-  assert.match(await page.locator(".notice").innerText(), /The field holds a read/);
+  assert.match(await page.locator(".notice").innerText(), /The field contains a read/);
   assert.equal(await page.locator(".ask input").inputValue(), "e?");
 
   await page.locator(".ask input").fill("z <- 3");

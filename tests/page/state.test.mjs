@@ -53,8 +53,8 @@ test("what no run leads to is opened all the same, and the page says why", async
   await paste(page, IMPOSSIBLE);
   await page.locator(".start-state.impossible .answer-sheet").waitFor();
   const reasons = await note(page).innerText();
-  assert.match(reasons, /S1 leads term 4\. That takes the votes of 3 of 4 servers, but only S1 has reached term 4 \(§5\.2\)/);
-  assert.match(reasons, /entries of term 3/);
+  assert.match(reasons, /S1 is the leader for term 4\. That takes the votes of 3 of 4 servers, but only S1 has reached term 4 \(§5\.2\)/);
+  assert.match(reasons, /entries from term 3/);
   assert.equal(await page.locator("[data-do=find-way]").count(), 0);
   const now = await call(page, "state");
   assert.equal(now.servers[0].log.length, 7);

@@ -77,7 +77,7 @@ test("the grading dialog accounts for every file of a dropped course", async (t)
   await dialog.locator(".grades-table").waitFor();
   assert.deepEqual(await dialog.locator("details li").allTextContents(), ["course/course.md", "course/week5.md"]);
   const shown = await dialog.innerText();
-  for (const part of [/ada/, /bob/, /‘course\/\.git’ was not added/, /Line 2 of course\.md gives no column/]) assert.match(shown, part);
+  for (const part of [/ada/, /bob/, /‘course\/\.git’ was not added/, /Line 2 of course\.md doesn't add a column/]) assert.match(shown, part);
   await workersGone(page);
 });
 

@@ -63,7 +63,7 @@ test("the arrow keys read the logs, and the entry that Enter selects is followed
   assert.match(await focused(page), /^S2, index 3: x = 2, term 2/);
   await page.keyboard.press("Enter");
   await showView(page, "messages");
-  assert.deepEqual(await texts(page, ".view-foot"), ["Highlighted: the way of entry 3 of term 2."]);
+  assert.deepEqual(await texts(page, ".view-foot"), ["The path of entry 3 from term 2 is highlighted."]);
 });
 
 test("the messages are read by keys, highlight a cause, show heartbeats on request, and page back", async (t) => {

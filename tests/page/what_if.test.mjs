@@ -108,7 +108,7 @@ test("a reload, a link and a file keep the script, even with an impossible line"
   await other.locator(".script li", { hasText: "S1 crashes" }).waitFor({ state: "attached" });
   assert.equal(await other.locator(".script b").count(), 0);
   await other.evaluate((hash) => (location.hash = hash), new URL(link).hash.replace("elect+S1", "elect+S2"));
-  await other.getByText("The link's script does not play the link's run").waitFor();
+  await other.getByText("The script in this link doesn't produce the run in the link").waitFor();
   await control(other, "next-caption").click();
   await other.locator(".caption-text", { hasText: /^One copy\.$/ }).waitFor();
 });

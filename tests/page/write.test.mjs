@@ -189,7 +189,7 @@ test("code from a link is text until Run, and leaves the reader's own alone", as
   const code = 'throw new Error("<b>it ran</b>")';
   const page = await openEditor(t, { code, permissions: ["clipboard-read", "clipboard-write"] });
   await fromMenu(page, "code-link");
-  await page.getByText("The link is copied").waitFor();
+  await page.getByText("The link has been copied").waitFor();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await enter(page, "// Mine");
   await page.goto(link);

@@ -55,7 +55,7 @@ test("a failure opens at its deciding step, Back moves the marks, and an edit ta
   assert.ok((await marks(page)).every(([text]) => !text.includes("m.entries")));
 
   await enter(page, `// Mended\n${SOLUTIONS.javascript}`);
-  await page.getByText("Start over runs the new code").waitFor();
+  await page.getByText("Press Start over to run the new code").waitFor();
   await control(page, "next-caption").click();
   await page.locator(".write-input", { hasText: "AppendEntries" }).waitFor();
   assert.deepEqual([await marks(page), await page.locator(".write-fact").count()], [[], 0]);

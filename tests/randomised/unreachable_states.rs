@@ -373,7 +373,7 @@ fn the_result_lists_the_objections_to_a_state() {
     let ReachabilityResult { recording, steps, objections, sentence } = reach_result(state, "{}");
     assert_eq!((recording, steps), (None, vec![]));
     assert!(sentence.starts_with("With all rules on, Raft cannot reach this state"), "{sentence}");
-    let expected = "The entries of term 3 begin at index 3 on S2 but at index 5 on S3. A single leader appended them all, one after the other (§5.3).";
+    let expected = "The entries from term 3 begin at index 3 on S2 but at index 5 on S3. A single leader appended them all, one after the other (§5.3).";
     assert_eq!(objections, [expected]);
     assert_eq!(against(&StartState::State(state.into())), [expected]);
     assert!(against(&StartState::State(RESTARTED.into())).is_empty());
@@ -396,7 +396,7 @@ fn the_result_reports_how_far_a_run_was_looked_for() {
 fn an_invalid_request_returns_the_reason() {
     let state = "S1:F2 1 / S2:F2 1 / S3:F2";
     for (state, limits, expected) in [
-        ("", "{}", "The state cannot be read: the text names no server"),
+        ("", "{}", "The state cannot be read: the text doesn't mention a server"),
         ("S2", "{}", "S1 comes next"),
         ("S1:P1 / S2:F1 / S3:F1", "{}", "does not cover PreVote"),
         (state, "7", "The limits cannot be read"),
@@ -460,7 +460,7 @@ fn logs_from_lectures_are_reached_with_terms_that_work() {
     }
     let part = reach_result("S1:L7 113335 / S2 1166666", "{}").sentence;
     assert!(
-        part.contains("is chosen like this: S1:L7 113335 / S2:F") && part.contains("This takes a cluster of"),
+        part.contains("filled in like this: S1:L7 113335 / S2:F") && part.contains("This takes a cluster of"),
         "{part}"
     );
     for text in ["S1 12 / S2 22", "S1:L 1 / S2:L 1 / S3 13 / S4 23", "S1:F3 3 / S2:F4 334 / S3:F5 335"] {

@@ -136,7 +136,7 @@ const SLICES: &[RuleExplanationCase] = &[
             deliver(run, 1, 3);
             deliver(run, 3, 1);
         },
-        guard_description: "the candidate's last entry has term 1 and the voter's has term 2, which makes the candidate's log less up to date",
+        guard_description: "the candidate's last entry is from term 1 and the voter's is from term 2, which makes the candidate's log less up to date",
         text_with_rule_on: "S3 denies its vote to S1 in term 3: S1's log is out of date. S1's last entry is from term 1 (lastLogTerm), but S3's is from term 2 (§5.4.1).",
         violated_property: Some(Property::LeaderCompleteness),
     },
@@ -174,8 +174,8 @@ const SLICES: &[RuleExplanationCase] = &[
             deliver(run, 2, 3);
             deliver(run, 3, 2);
         },
-        guard_description: "the vote on disk is for S1, so the server is still bound by it",
-        text_with_rule_on: "S3 restarts. It is a follower, and from its disk it recovers term 2, its vote for S1 and 1 log entry",
+        guard_description: "the vote on disk is for S1, so the server is still bound by that vote",
+        text_with_rule_on: "S3 restarts. It starts as a follower with what was on its disk: term 2, its vote for S1 and 1 log entry",
         violated_property: Some(Property::ElectionSafety),
     },
 ];
@@ -374,7 +374,7 @@ fn a_refusal_of_appendentries_names_the_index_and_the_end_of_the_log() {
     let event = deciding(&run, Rule::PrevLogIndex);
     assert_eq!(
         event_text(&run, event),
-        "S2 rejects S1's AppendEntries: it lacks entry 4. The request has prevLogIndex 4, but the log ends at entry 2 (§5.3)."
+        "S2 rejects S1's AppendEntries: it doesn't have entry 4. The request has prevLogIndex 4, but the log ends at entry 2 (§5.3)."
     );
     assert_eq!(decided_by(event), Some(Rule::PrevLogIndex));
 }
@@ -386,10 +386,10 @@ fn why_an_entry_is_not_committed_names_who_is_missing_or_the_old_term() {
     assert_eq!(why(1), "Entry 1 is committed. S1's commitIndex is 1.");
     assert_eq!(
         why(2),
-        "As far as S1 knows, entry 2 is stored only on S1. Committing it takes 3 of 5 voters. No acknowledgement has come \
+        "As far as S1 knows, entry 2 is stored only on S1. To be committed, it must be stored by 3 of 5 voters. No acknowledgement has come \
          from S2, S3, S4 (down) and S5 (§5.3)."
     );
-    assert_eq!(why(3), "S1 is the leader but has no entry 3. Its log ends at index 2.");
+    assert_eq!(why(3), "S1 is the leader, but it doesn't have entry 3. Its log ends at index 2.");
 
     let mut run = by_hand("S1:L4 12 c1 / S2:F2 12 / S3:F2 12", &[]);
     run.act(Action::Send { from: s(1), to: s(2), empty: false }).unwrap();
@@ -398,7 +398,7 @@ fn why_an_entry_is_not_committed_names_who_is_missing_or_the_old_term() {
     let why = why_not_committed(run.world(), Index(2));
     assert!(
         why.starts_with(
-            "Entry 2 is stored by a majority (S1 and S2), but it is from term 2, and S1 leads term 4."
+            "Entry 2 is stored by a majority (S1 and S2), but it is from term 2, and S1 is the leader for term 4."
         ),
         "{why}"
     );
@@ -422,9 +422,9 @@ fn everyone_says_whom_it_believes_to_lead() {
     assert_eq!(
         who_believes(run.world()),
         [
-            "S1 considers itself the leader of term 4.",
-            "S2 considers S1 the leader of term 4.",
-            "S3 knows of no leader and is a candidate in term 4.",
+            "S1 considers itself the leader for term 4.",
+            "S2 considers S1 the leader for term 4.",
+            "S3 is a candidate in term 4 and doesn't know who the leader is.",
             "S4 is down.",
         ]
     );

@@ -172,7 +172,7 @@ fn a_client_without_a_side_is_said_to_cross_the_partition() {
         &run,
         &[
             "cannot commit x = 1",
-            "C1 crosses the partition, and asks S2",
+            "C1 crosses the partition and asks S2",
             "commits x = 1",
             "the old x = 1 with x = 1",
         ],
@@ -185,7 +185,7 @@ fn a_minority_without_a_leader_is_told_once_that_it_cannot_win() {
     assert!(read_caption(&run).1.starts_with("S5 cannot win"));
     let told = headlines(&run);
     assert_eq!(
-        told.iter().filter(|line| *line == "S5 cannot win: it is in touch with no other server").count(),
+        told.iter().filter(|line| *line == "S5 cannot win: it is not in touch with any other server").count(),
         1
     );
 }
@@ -212,15 +212,15 @@ fn messages_that_are_moved_by_hand_tell_a_split_vote_too() {
 fn the_headlines_have_the_news_of_rafts_extensions() {
     let stranded = "partition S1\nclient S1 x = 2";
     for (commands, parts) in [
-        ("remove S1", &["has no vote, and steps down"][..]),
-        ("transfer S2", &["S2 is told to take over, and becomes a candidate"]),
+        ("remove S1", &["has no vote, so it steps down"][..]),
+        ("transfer S2", &["S2 is told to take over and becomes a candidate"]),
         (
             "set preVote on\nkill S1",
-            &["asks for PreVotes", "would vote", "PreVotes, and becomes a candidate"],
+            &["asks for PreVotes", "would vote", "PreVotes and becomes a candidate"],
         ),
-        ("disk S2 3s\ndisk S3 3s\nclient S1 x = 2", &["S2 and S3 get x = 2, but have to wait"]),
+        ("disk S2 3s\ndisk S3 3s\nclient S1 x = 2", &["S2 and S3 get x = 2 but have to wait"]),
         (&format!("learner S4\n{stranded}"), &["S1 cannot commit x = 2"]),
-        (&format!("{stranded}\nclient S2 x = 3\nsnapshot S2 S3\nheal"), &["snapshot, and loses x = 2"]),
+        (&format!("{stranded}\nclient S2 x = 3\nsnapshot S2 S3\nheal"), &["snapshot and loses x = 2"]),
     ] {
         assert_told_in_order(&run_of(&format!("timeout S1\nx = 1\n{commands}"), 3, 1), parts);
     }
@@ -230,7 +230,7 @@ fn the_headlines_have_the_news_of_rafts_extensions() {
 fn a_long_wait_leaves_the_caption_true() {
     assert_eq!(
         read_caption(&run_of("timeout S1\nwait 60s", 5, 1)).0,
-        "S1 leads term 1, and keeps sending heartbeats"
+        "S1 is the leader for term 1 and keeps sending heartbeats"
     );
     assert_eq!(
         read_caption(&run_of("rule logUpToDate off\ntimeout S1\nwait 60s", 5, 1)).0,
@@ -269,13 +269,13 @@ fn the_caption_closes_a_scene() {
     for (commands, headline, detail) in [
         ("", "Every server has applied x = 1", "every later leader"),
         ("x?", "C1 has read x = 1", ""),
-        ("kill S3", "S1 leads term 1 without replies from S3", "every committed entry"),
+        ("kill S3", "S1 is leader in term 1 without replies from S3", "every committed entry"),
         ("partition S1; client S1 x = 2; heal", "S1 still has the uncommitted x = 2", "until the next write"),
         ("x?; kill S1 S2 S3; restart S1 S2 S3", "no server knows that x = 1 is committed", "the next write"),
-        ("propose S1 y=1; wait 18ms; kill S1", "cannot commit y = 1 yet", "its own term 2"),
+        ("propose S1 y=1; wait 18ms; kill S1", "cannot commit y = 1 yet", "its current term 2"),
         (retried, "‘increment n’, has taken effect twice", "client session"),
         (&format!("option sessions on; y = 1; {retried}"), "a duplicate is skipped", "session"),
-        ("pause S1; y = 2", "Every running server has applied y = 2", "S1 lacks it"),
+        ("pause S1; y = 2", "Every running server has applied y = 2", "S1 doesn't have the entry"),
         ("add S4", "consists of S1, S2, S3 and S4", ""),
         ("remove S1; wait 2s; y = 2", "Every running member has applied y = 2", "S1 is not a member"),
         ("kill S3; y = 1; restart S3", "All servers are up to date again", ""),
@@ -284,7 +284,7 @@ fn the_caption_closes_a_scene() {
             "stuck for good: S1 and S2 have lost their disks",
             "S4 and S5 can't help",
         ),
-        ("wipe S3; add S4", "consists of S1, S2, S3 and S4", "S3 has lost its disk and never returns"),
+        ("wipe S3; add S4", "consists of S1, S2, S3 and S4", "S3 has lost its disk and will never return"),
         (
             "partition S1; client S1 x = 5; client S2 x = 5",
             "has committed x = 5",
@@ -320,7 +320,7 @@ fn each_headline_has_its_reason_or_its_news() {
             "S2 and S3 replace their logs up to entry 2",
         ),
         (3, 1, "timeout S1; x = 1; remove S3", "S1 commits the removal of S3"),
-        (2, 1, "timeout S1; x = 1; learner S3; kill S2", "it reaches only 1 of 2 voters"),
+        (2, 1, "timeout S1; x = 1; learner S3; kill S2", "it can reach only 1 of 2 voters"),
         (3, 1, "timeout S1; option loss 5%", "‘loss’ is 5%"),
         (3, 1, "timeout S1; client S1 x = 1", "S1 tells its client"),
         (3, 1, "timeout S1; who = It’s Dr. Who", "appends ‘who = It’s Dr. Who’ to its log"),

@@ -695,7 +695,7 @@ fn answers_are_true_of_the_moment_in_the_past_and_in_branches() {
             .text
     };
     let elected = leads(&timeline);
-    assert!(elected.starts_with(&format!("S{old} was elected leader of term 1 at ")), "{elected}");
+    assert!(elected.starts_with(&format!("S{old} was elected leader for term 1 at ")), "{elected}");
     timeline.act(Action::Crash { server: s(old) }).unwrap();
     timeline.run_until(1_500_000);
     assert_eq!(leads(&timeline), format!("S{old} has been down since 400.00 ms."));
@@ -707,7 +707,7 @@ fn answers_are_true_of_the_moment_in_the_past_and_in_branches() {
     assert_eq!(timeline.branches().count(), 2);
     assert_eq!(leads(&timeline), elected);
     let progress = QuestionAtEvent::from(RunQuestion::Progress).answer(timeline.run()).text;
-    assert!(progress.starts_with(&format!("Yes. S{old} leads term 1")), "{progress}");
+    assert!(progress.starts_with(&format!("Yes. S{old} is the leader for term 1")), "{progress}");
 }
 
 #[test]
@@ -729,7 +729,7 @@ fn a_cause_is_a_question_again_and_is_asked_as_of_then() {
         let Some(next) = answer.then.first() else { break };
         asked = *next;
     }
-    assert!(texts[0].starts_with(&format!("S{new} was elected leader of term 2 ")), "{texts:#?}");
+    assert!(texts[0].starts_with(&format!("S{new} was elected leader for term 2 ")), "{texts:#?}");
     assert!(texts[1].contains(&format!("S{old} went down at 400.00 ms")), "{texts:#?}");
     assert!(texts[2].starts_with(&format!("S{old} crashes")), "{texts:#?}");
 }

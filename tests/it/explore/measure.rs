@@ -267,7 +267,7 @@ fn what_makes_no_sense_is_refused_with_its_cause() {
         ("failover vary=servers=5,2", 1, "With 1 of 2 servers down"),
         ("failover slider=down={1..3}", 1, "With 3 of 5 servers down"),
         ("failover down=0", 1, "add timers=fresh"),
-        ("failover heartbeat=150", 1, "no lasting leader"),
+        ("failover heartbeat=150", 1, "no stable leader"),
         ("failover fault=crash", 2, "“fault” has no effect on failover"),
         ("failover trials=1000001", 2, "use 1 to 1,000,000"),
         ("failover trials=0", 2, "use 1 to"),

@@ -52,7 +52,7 @@ fn a_first_leader_that_could_not_have_been_elected_gets_a_warning() {
     for metric in ["availability fault=none", "commit"] {
         let warns = |more| {
             finding(&format!("{metric} sites=2+2+1 rtt=300 trials=2 {more}"))
-                .contains("The first leader was given")
+                .contains("The first leader was appointed")
         };
         assert_eq!(["timeout=150", "timeout=3000"].map(warns), [true, false]);
     }

@@ -89,7 +89,7 @@ fn each_attempt_is_reported_at_its_own_line_and_time() {
         key_event_lines(&made("attempts", "lost-election.log")),
         [
             format!("1 0s {own} tries to win term 9"),
-            format!("2 1s {own} has not won, and becomes a follower again")
+            format!("2 1s {own} has not won and becomes a follower again")
         ]
     );
 }
@@ -111,7 +111,7 @@ fn hashicorps_causes_are_reported_with_what_they_led_to() {
             "2 0s a:1 starts an election for term 4, because it has heard nothing from its leader birch in time",
             "3 2s a:1 becomes the leader of term 4",
             "6 9s a:1 steps down as the leader of term 4, because it cannot reach a majority",
-            "7 11s a:1 refuses c:1 its vote, since it still has a leader",
+            "7 11s a:1 denies its vote to c:1, since it still has a leader",
         ]
     );
     // Without a term there is no verdict, but the logged reason is still reported.
@@ -137,8 +137,8 @@ Mar  2 10:00:05 h etcd[8]: a1 became pre-candidate at term 5
         key_event_lines(&import_cluster(&pasted(log))),
         [
             "1 0s a1 becomes the leader of term 4",
-            "2 1s a1, in term 4, refuses to vote for b2, because it has recently heard from a leader (the lease has not expired)",
-            "4 2s a1 steps down as the leader of term 4, because it learns of a higher term from b2",
+            "2 1s a1, in term 4, denies its vote to b2, because it has recently heard from a leader (the lease has not expired)",
+            "4 2s a1 steps down as the leader of term 4, because it learns about a higher term from b2",
             "5 5s a1 tries to win term 6",
         ]
     );
@@ -195,7 +195,7 @@ fn a_history_is_read_after_a_line_of_text_and_a_failed_write_is_named_as_a_sourc
         history::read(&text.replace(":ok, :f :write", ":fail, :f :write").replace('8', "7")).unwrap();
     let remarks: String = failed.remarks.iter().map(ToString::to_string).collect();
     assert!(
-        remarks.contains("The value 7 was read, but only a write that was reported as failed"),
+        remarks.contains("The value 7 was read, but the only write with that value was reported as failed"),
         "{remarks}"
     );
 }

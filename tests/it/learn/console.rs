@@ -330,7 +330,7 @@ fn who_cannot_lead_gets_the_reason_with_names() {
         "{why}"
     );
     assert!(
-        why.contains("the candidate's last entry has term 1 and the voter's has term 2")
+        why.contains("the candidate's last entry is from term 1 and the voter's is from term 2")
             && why.contains("S2 would deny its vote"),
         "{why}"
     );

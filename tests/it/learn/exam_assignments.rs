@@ -100,7 +100,7 @@ fn nothing_in_the_copy_depends_on_the_key_or_on_what_explains_it() {
 fn a_step_that_builds_on_a_solution_cannot_be_handed_out_without_it() {
     let text = WEEK_5.replace("- [x] Two", "- Two :: leaders = 1");
     assert_eq!(lesson_errors(&text), "");
-    assert!(without_solutions(&text).unwrap_err()[0].to_string().contains("Give it a “start” block"));
+    assert!(without_solutions(&text).unwrap_err()[0].to_string().contains("Give this step a “start” block"));
 }
 
 #[test]

@@ -69,7 +69,7 @@ fn the_checker_measures_and_names_the_line() {
         ),
         ("< 80", "< 90", "17: This answer is marked as wrong, but its condition holds."),
         ("[ ] Short", "Short", "17: Mark this answer"),
-        ("median(1) <", "median(2) <", "17: “median(2) < 80” is no comparison"),
+        ("median(1) <", "median(2) <", "17: “median(2) < 80” is not a comparison"),
         ("fsync=0", "fsinc=0", "10: There is no parameter “fsinc”. Did you mean “fsync”?"),
         ("trials=10", "trials=10001", "13: trials cannot be “10001”: use 1 to 10,000."),
         (

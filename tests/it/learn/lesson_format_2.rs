@@ -19,7 +19,7 @@ fn lesson_errors(text: &str) -> String {
 #[test]
 fn goals_hold_at_once_only_in_format_2_and_unless_they_are_kept() {
     assert_eq!(lesson_errors(&file("", TWO_GOALS)), "");
-    assert!(lesson_errors(&file("format: 2\n", TWO_GOALS)).contains("never hold at once"));
+    assert!(lesson_errors(&file("format: 2\n", TWO_GOALS)).contains("never all hold at the same time"));
     assert_eq!(lesson_errors(&file("format: 2\n", &TWO_GOALS.replacen("goal:", "kept:", 1))), "");
 }
 
@@ -47,7 +47,7 @@ fn values_last_until_the_next_start_and_neither_they_nor_an_order_change_the_ver
 fn a_mistake_is_named_with_what_to_write() {
     let table = [
         ("", "show: rows\n", "needs the line “format: 3”"),
-        ("format: 4\n", "", "not format 4"),
+        ("format: 4\n", "", "can't read format 4"),
         ("format: 2\nlayout: wide\n", "", "layout: tour"),
         ("format: 2\n", "show: rows, trms\n", "Did you mean “terms”"),
         ("format: 2\n", "values: x = 1\n", "2 of term 3 is x = 1"),
@@ -61,9 +61,9 @@ fn a_mistake_is_named_with_what_to_write() {
         (
             "format: 2\n",
             "goal: Down :: not up(S1)\n```play\nkill S1\n```\n",
-            "has no question, goal or solution",
+            "also have a question, goal or solution",
         ),
-        ("format: 2\n", "goal: Down :: not up(S1)\n```solution\nkill S1\n```\n", "offers none of the tools"),
+        ("format: 2\n", "goal: Down :: not up(S1)\n```solution\nkill S1\n```\n", "offer any of the tools"),
     ];
     for (head, step, wanted) in table {
         let errors = lesson_errors(&file(head, step));

@@ -65,7 +65,7 @@ fn a_line_without_its_effect_is_a_warning_in_format_2_and_an_error_in_format_3()
         ("```start\nkill S1\nseed 3\n```", "seed 3", "Move it up"),
         ("```start\noption loss 5%\noption loss 9%\n```", "option loss 5%", "replaces it"),
         ("```start\nservers 5\nS1:F1 / S2:F1 / S3:F1\n```", "servers 5", "servers to 3"),
-        ("```start\nS1:L2 12 / S2:F2 1 / S3:F1 1\n```", "```start", "lacks votes"),
+        ("```start\nS1:L2 12 / S2:F2 1 / S3:F1 1\n```", "```start", "votes are missing"),
         ("```mesure\ncommit\n```", "```mesure", "shown as code"),
         ("PLOT focus: S1", "focus: S1", "shows an experiment"),
         ("It takes $2f + 1$.", "It takes $2f + 1$.", "not rendered"),
@@ -147,7 +147,7 @@ fn an_experiment_has_todays_defaults_only_in_format_3() {
 
 #[test]
 fn no_step_of_format_3_has_another_number_than_its_place() {
-    assert!(check(&file(3, "inserted: 2")).errors[0].sentence().contains("place on the screen"));
+    assert!(check(&file(3, "inserted: 2")).errors[0].sentence().contains("order in which they appear"));
 }
 
 #[test]
@@ -279,7 +279,7 @@ fn a_lesson_with_points_is_checked_as_an_assignment_too() {
     let text = file(3, "START TASK ---\nask: How many run?\nnumber: count(s: up(s))");
     assert_eq!(check(&text).warnings, []);
     assert!(check(&format!("{text}points: 2")).warnings[0].sentence().contains("can't be an assignment yet"));
-    assert!(check_lesson(&text, true, &mut |_| {}).errors[0].sentence().contains("Give it a “start” block"));
+    assert!(check_lesson(&text, true, &mut |_| {}).errors[0].sentence().contains("Give this step a “start” block"));
 }
 
 #[test]

@@ -87,13 +87,13 @@ fn a_mistake_is_named_with_its_line() {
         (format!("{BLOCK}point: S1:1\n"), "does not show the run"),
         (format!("{BLOCK}{BLOCK}"), "only one “majorities” block"),
         (format!("inserted: 2\n{BLOCK}"), "Write “inserted: 3”"),
-        ("inserted: 3\n".into(), "It has a “majorities” block"),
+        ("inserted: 3\n".into(), "It needs a “majorities” block"),
         (format!("{BLOCK}ask: Well?\n- Yes :: canWin(S3)\n- [ ] No\nbecause: So.\n"), "mark the answers"),
         (BLOCK.replace("given:", "kill S2\ngiven:").replace("voters for S3", "survivors"), "have to be running"),
         (BLOCK.replace("given: copies of 2 of term 2", "snapshot S1\nwait 50ms\ngiven: copies of 1 of term 1"), "A snapshot has replaced"),
         (
             "focus: S1\ntools: all\ngoal: Voted :: vote(S2) = S1\n```solution\nmanual\ntimeout S1\ndeliver S1 S2\n```\n".into(),
-            "a message of S2",
+            "one of S2's messages",
         ),
         ("inserted: last\n".into(), "“inserted: 7”"),
         ("focus: S1, two\n".into(), "“focus: S1, S3”"),
@@ -108,7 +108,7 @@ fn a_mistake_is_named_with_its_line() {
         assert!(errors.contains(expected), "{lines}\n{errors}");
     }
     let at_end = list_errors(&file(&["First.\n", &format!("Text.\n\ninserted: 2\n{BLOCK}")]));
-    assert!(at_end.contains("between two others"), "{at_end}");
+    assert!(at_end.contains("between two other steps"), "{at_end}");
 }
 
 #[test]

@@ -171,7 +171,7 @@ fn a_replication_is_told_in_order_with_its_reasons() {
     );
     assert_told(
         &format!("{one}; kill S5; replicate S1"),
-        &["S2, S3 and S4 store x = 1", "S1 commits", "S5 is down", "only learn about the commit"],
+        &["S2, S3 and S4 store x = 1", "S1 commits", "S5 is down", "won't learn about the commit"],
         "S1 commits x = 1",
     );
     assert_told(
@@ -285,7 +285,7 @@ fn a_clients_write_arrives_and_is_answered_while_time_is_stopped() {
     assert!(run.world().servers()[0].reads.is_empty(), "a follower is asked");
 
     for (script, line, warning) in [
-        ("elect S3; x = 1; y = 2", 3, "still waits for the answer to an earlier request"),
+        ("elect S3; x = 1; y = 2", 3, "still waiting for the answer to an earlier request"),
         ("x = 1; elect S3", 1, "No leader has taken this request"),
         ("elect S1; propose S1 x = 1; replicate S1 to S2; heartbeat S1", 4, "‘send-heartbeat S1 S3’"),
         (
@@ -317,7 +317,7 @@ fn an_impossible_round_says_why_and_does_nothing() {
         ("elect S1 with S2", "Usage: elect S3 [by S4 S5]"),
         ("replicate S1", "‘elect S1’ lets it try"),
         ("replicate S1 up to x", "Usage: replicate"),
-        ("deliver S1 S2 vote", "No request for a vote"),
+        ("deliver S1 S2 vote", "No vote request"),
         ("deliver S1 S2 letter", "Usage: deliver"),
         ("expect leaders = 1", "The state is S1:"),
     ] {

@@ -269,9 +269,9 @@ fn a_line_that_works_keeps_its_meaning_and_gets_a_warning() {
 fn a_pause_that_changes_the_story_gets_a_warning() {
     let state = "state S1:L2 12 / S2:F2 12 / S3:F2 1 / S4:F2 1 / S5:F2 1";
     let found = warnings(&format!("{state}\nkill S1"));
-    assert!(matches!(&found[..], [(2, text)] if text.contains("has changed the typed state")), "{found:?}");
+    assert!(matches!(&found[..], [(2, text)] if text.contains("the state that you typed changed")), "{found:?}");
     let found = warnings("timeout S1\nkill S1\ntimeout S2");
-    assert!(matches!(&found[..], [(3, text)] if text.contains("has timed out first")), "{found:?}");
+    assert!(matches!(&found[..], [(3, text)] if text.contains("timed out first")), "{found:?}");
 
     assert_eq!(warnings(&format!("{state}\nwait 0ms\nkill S1\nwait 0ms\ntimeout S3")), []);
     assert_eq!(warnings("timeout S1\nx = 1\ntimeout S2"), []);

@@ -116,9 +116,9 @@ fn a_line_that_waits_tells_how_the_wait_ends() {
     let played = play("wait 1s; x = 1; wait 1s; wait 1s");
     let headlines = [0, 2, 3].map(|at| played.lines[at].words[0].as_str());
     assert!(headlines[0].contains("lead") && headlines[1].contains("applie"), "{headlines:?}");
-    assert_eq!(headlines[2], "Nothing new comes of it.");
+    assert_eq!(headlines[2], "Nothing new happens.");
     let long = play("x = 1; wait 60s; wait 60s; wait 60s");
-    assert_eq!(long.lines[0].words, ["Too much has happened since to tell this line."]);
+    assert_eq!(long.lines[0].words, ["Too much has happened since this line ran, so its result can't be shown."]);
 }
 
 #[test]

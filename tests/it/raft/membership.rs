@@ -152,8 +152,8 @@ fn one_change_at_a_time() {
 #[test]
 fn no_change_begins_before_the_leader_has_committed_an_entry_of_its_own_term() {
     let mut bench = NodeHarness::of(noop(), of("123"), 1, "1").elected();
-    let too_early = "refused: it has not committed an entry of its own term yet \
-                     (with the option ‘noop’, a new leader appends one at once)";
+    let too_early = "refused: it has not committed an entry from its current term yet \
+                     (with the ‘noop’ option, a new leader appends one immediately)";
     assert_eq!(bench.change(ConfigChange::Remove(s(3))), [too_early]);
     bench.receive(2, 2, success(2, 0, 1));
     assert_eq!(bench.change(ConfigChange::Remove(s(3))), [too_early], "entry 1 is of the term before");

@@ -310,7 +310,7 @@ fn a_catch_up_whose_last_round_is_too_long_is_aborted_and_an_event_says_so() {
     assert!(matches!(event.what, EventKind::Fired { timer: Timer::CatchUp }), "{:?}", event.what);
     let text = sentence(&event, EventDescriptionContext::of(&run)).to_string();
     assert!(text.starts_with(&format!("{id} cancels the membership change: S4 did not catch up")), "{text}");
-    assert!(text.contains("and stays a non-voting member"), "{text}");
+    assert!(text.contains("and remains a non-voting member"), "{text}");
     assert!(server(&run, id.number()).node.configuration().learners.contains(s(4)));
 }
 

@@ -131,14 +131,14 @@ fn a_failure_names_what_fits_nowhere_and_what_is_in_its_way() {
     assert_eq!(
         found.sentence,
         "C2's ‘get x’ (called at 4,000 µs, returned nothing at 5,250 µs) does not fit anywhere among the operations on ‘x’. \
-         In the longest valid order, C1's x = 1 (called at 2,000 µs, returned ‘OK’ at 3,500 µs) leaves ‘1’."
+         In the longest valid order, C1's x = 1 (called at 2,000 µs, returned ‘OK’ at 3,500 µs) leaves the value at ‘1’."
     );
     let found = failure("2 x get 1 4000 5000");
     assert_eq!(found.operations.len(), 1);
     assert_eq!(
         found.sentence,
         "C2's ‘get x’ (called at 4,000 µs, returned ‘1’ at 5,000 µs) does not fit anywhere among the operations on ‘x’. No order \
-         of the operations that began before its return produces ‘1’."
+         of the operations that began before it returned produces ‘1’."
     );
     let found = failure("2 x incr 4000 5000 2");
     assert!(found.sentence.ends_with("the value before it is nothing."), "{}", found.sentence);

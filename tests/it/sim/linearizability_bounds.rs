@@ -145,7 +145,7 @@ fn a_value_that_nothing_makes_is_refuted_at_once() {
             assert_eq!(failure.nowhere, [operations.len() - 1], "{name}");
             let sentence = &failure.sentence;
             assert!(
-                sentence.contains("No order of the operations that began before its return produces"),
+                sentence.contains("No order of the operations that began before it returned produces"),
                 "{name}: {sentence}"
             );
             assert!(sentence.chars().count() < 700, "{name}: {sentence}");

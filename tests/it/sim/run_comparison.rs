@@ -135,7 +135,7 @@ fn runs_that_begin_differently_have_nothing_in_common() {
         difference_texts(&comparison),
         [
             "S1 is a follower in term 1 in A and a follower in term 2 in B.",
-            "From entry 2 on, S1's log has one entry of term 1 in A and one entry of term 2 in B.",
+            "From entry 2 on, S1's log has one entry from term 1 in A and one entry from term 2 in B.",
         ]
     );
 }

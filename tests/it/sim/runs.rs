@@ -436,7 +436,7 @@ fn a_recording_that_makes_no_run_is_refused_in_a_sentence() {
         ("\"seed\": \"7\"", "\"seed\": 7", "expected"),
         ("\"rulesOff\": []", "\"rulesOff\": [\"gravity\"]", "gravity"),
         ("\"start\": \"empty\"", "\"start\": {\"state\": \"S1:Q\"}", "initial state is not valid"),
-        ("\"start\": \"empty\"", "\"start\": {\"state\": \"\"}", "the text names no server"),
+        ("\"start\": \"empty\"", "\"start\": {\"state\": \"\"}", "the text doesn't mention a server"),
         ("\"release\"", "\"unhand\"", "unhand"),
         ("\"message\": \"S", "\"message\": \"X", "is not the name of a message"),
     ];

@@ -231,7 +231,7 @@ fn what_a_disk_can_not_be_is_refused_in_a_sentence() {
     act(&mut run, Action::Manual { on: true });
     assert_eq!(
         why(&run, stall(501)),
-        "time stands still in manual mode, where disks finish their writes at once; leave manual mode first"
+        "time stands still in manual mode, where disks finish their writes immediately; leave manual mode first"
     );
 }
 
@@ -290,7 +290,7 @@ fn that_the_disk_is_why_elections_fail_is_reported() {
     let warnings = setup(slow(175_000)).options.warnings();
     assert!(matches!(&warnings[..], [_, two] if two.contains("(D3.8)")), "{warnings:?}");
     let warnings = error_text(|options| (options.write_before_send, options.fsync) = (true, exactly(90_000)));
-    assert!(warnings.iter().any(|one| one.contains("depose a working leader")), "{warnings:?}");
+    assert!(warnings.iter().any(|one| one.contains("a working leader to step down")), "{warnings:?}");
     let options = SimOptions::default();
     assert_eq!(options.warnings_of_disk(exactly(60_000)), setup(slow(60_000)).options.warnings());
     assert_eq!(options.warnings_of_disk(exactly(10)), [] as [String; 0]);

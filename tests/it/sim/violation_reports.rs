@@ -146,7 +146,7 @@ fn a_leader_that_changes_its_log_is_named_with_its_election() {
         checker.violations().first().map(|violation| lines(&run, violation))
     };
     let expected = [
-        "{S1} index 2: S1, the leader of term 2, overwrote or deleted entry 2 of its own log.",
+        "{S1} index 2: S1, the leader for term 2, overwrote or deleted entry 2 of its own log.",
         "previous end of its log: 2",
         "first index written: 2",
         "→ S1 leads term 2",
@@ -179,7 +179,7 @@ fn a_leader_that_was_replaced_may_lose_what_it_appended() {
 #[test]
 fn entries_that_differ_are_named_with_where_they_came_from() {
     let before = "
-        {S1, S2} index 4: Entry 4 (term 3) follows an entry of term 3 on S1, but one of term 1 on S2.
+        {S1, S2} index 4: Entry 4 (term 3) follows an entry from term 3 on S1 but an entry from term 1 on S2.
         on S1: ‘a’
         previous entry's term on S1: 3
         on S2: ‘a’
@@ -203,7 +203,7 @@ fn entries_that_differ_are_named_with_where_they_came_from() {
 #[test]
 fn a_leader_without_a_committed_entry_is_named_with_who_committed_it() {
     let expected = "
-        {S1, S3} index 2: S3 leads term 3 without entry 2 (term 2), which S1 committed in term 2.
+        {S1, S3} index 2: S3 is the leader for term 3 but doesn't have entry 2 (term 2), which S1 committed in term 2.
         committed entry: term 2, ‘a’
         on S3: none; the log ends at 1
         → S1 commits 2, applies 2
@@ -216,7 +216,7 @@ fn a_leader_without_a_committed_entry_is_named_with_who_committed_it() {
 #[test]
 fn entries_that_were_applied_at_the_same_place_are_named() {
     let expected = "
-        {S1, S2} index 2: At index 2, S1 applied an entry of term 3, but S2 applied a different one, of term 2.
+        {S1, S2} index 2: At index 2, S1 applied an entry from term 3, but S2 applied a different entry from term 2.
         applied by S1: term 3, ‘3.2’
         applied by S2: term 2, ‘2.2’
         → S2 commits 2, applies 2";
@@ -261,7 +261,7 @@ fn a_crash_takes_back_a_term_that_was_not_on_the_disk_and_what_was_in_memory() {
 #[test]
 fn a_commit_with_too_few_disks_is_named_with_what_is_on_each() {
     let nobody_asked = "
-        {S1, S2, S3} index 2: S1 committed entry 2 (term 2) while, of the voters, only S1 had it on disk, which is not a majority of {S1, S2, S3}.
+        {S1, S2, S3} index 2: S1 committed entry 2 (term 2) while the only voter that had it on disk was S1, which is not a majority of {S1, S2, S3}.
         configuration: {S1, S2, S3}
         on S1's disk: term 2, ‘a’
         on S2's disk: none; the log ends at 1
@@ -272,7 +272,7 @@ fn a_commit_with_too_few_disks_is_named_with_what_is_on_each() {
     // S2 has the entry only in memory.
     says(&shipped("replyAfterFsync"), Property::DurableCommit, nobody_asked);
     let learner = fallen(&shipped("learnersNotCounted"), Property::DurableCommit).sentence.to_string();
-    let says = "while, of the voters, only S1 had it on disk, which is not a majority of {S1, S2, S3}, non-voting {S4}.";
+    let says = "while the only voter that had it on disk was S1, which is not a majority of {S1, S2, S3}, non-voting {S4}.";
     assert!(learner.ends_with(says), "{learner}");
 }
 
@@ -287,7 +287,7 @@ fn a_disk_that_lies_is_found_out_when_something_is_committed() {
     replicate(&mut run, 1, 2);
     assert_eq!(commit(&run, 1), 2);
     let expected = "
-        {S1, S2, S3} index 2: S1 committed entry 2 (term 2) while, of the voters, only S1 had it on disk, which is not a majority of {S1, S2, S3}.
+        {S1, S2, S3} index 2: S1 committed entry 2 (term 2) while the only voter that had it on disk was S1, which is not a majority of {S1, S2, S3}.
         configuration: {S1, S2, S3}
         on S1's disk: term 2, ‘a’
         on S2's disk: none; the log ends at 1
@@ -301,7 +301,7 @@ fn a_disk_that_lies_is_found_out_when_something_is_committed() {
 fn who_could_be_elected_without_a_committed_entry_is_named_with_who_would_vote_for_it() {
     // Figure 8.
     let old_term = "
-        {S1, S5} index 2: S5 could be elected by S1, S2, S3, S4 and S5, although it lacks entry 2 (term 2), which S1 committed in term 4.
+        {S1, S5} index 2: S5 could be elected by S1, S2, S3, S4 and S5, although it doesn't have entry 2 (term 2), which S1 committed in term 4.
         committed entry: term 2, ‘two’
         on S5: term 3, ‘three’
         S5's configuration: {S1, S2, S3, S4, S5}
@@ -314,7 +314,7 @@ fn who_could_be_elected_without_a_committed_entry_is_named_with_who_would_vote_f
         → S1 commits 2, applies 2";
     says(&shipped("commitOnlyCurrentTerm"), Property::DurableCommit, old_term);
     let forgotten = "
-        {S1, S3} index 2: S3 could be elected by S2 and S3, although it lacks entry 2 (term 2), which S1 committed in term 2.
+        {S1, S3} index 2: S3 could be elected by S2 and S3, although it doesn't have entry 2 (term 2), which S1 committed in term 2.
         committed entry: term 2, ‘a’
         on S3: none; the log ends at 1
         S3's configuration: {S1, S2, S3}
@@ -348,7 +348,7 @@ fn in_joint_consensus_both_majorities_have_to_have_it() {
     deliver(&mut run, 2, 1);
     assert_eq!(commit(&run, 1), 2);
     let sentence = fallen(&run, Property::DurableCommit).sentence.to_string();
-    let expected = "S1 committed entry 2 (term 2) while, of the voters, only S1 and S2 had it on disk, which is not a majority of {S1, S2, S3} (old) and {S1, S4, S5} (new).";
+    let expected = "S1 committed entry 2 (term 2) while the only voters that had it on disk were S1 and S2, which are not a majority of {S1, S2, S3} (old) and {S1, S4, S5} (new).";
     assert_eq!(sentence, expected);
 
     let mut run = joining();

@@ -32,7 +32,7 @@ test("stage: a leader is elected, crashed and replaced, and comes back as a foll
 
 test("logs, story and questions: a write is committed everywhere, and the page says why", async (t) => {
   const page = await elected(t);
-  assert.match(await page.locator(".caption").innerText(), /^S2 leads term 1, and keeps sending heartbeats/);
+  assert.match(await page.locator(".caption").innerText(), /^S2 is the leader for term 1 and keeps sending heartbeats/);
   await button(page, "Back").click();
   await button(page, "Back").click();
   assert.match(await page.locator(".caption").innerText(), /^S2 becomes leader in term 1\.\s+It was elected by 3 of 5 servers/);

@@ -50,7 +50,7 @@ test("progress: a second tab keeps the work of the first, and a record of a late
 test("a state from a lecture opens paused, and is reached with terms that the page names", async (t) => {
   const page = await open(t, { query: `?seed=7&state=${encodeURIComponent("S1: 3 / S2: 3 3 4 / S3: 3 3 5")}` });
   await control(page, "find-way").click();
-  await page.locator("[data-part=choices]", { hasText: "is chosen like this: S1:F" }).waitFor();
+  await page.locator("[data-part=choices]", { hasText: "filled in like this: S1:F" }).waitFor();
   assert.equal((await state(page)).events, 0);
 });
 

@@ -48,6 +48,6 @@ for (const [language, { header, body, free, always }] of Object.entries(HANDLERS
     await page.locator(".write-scene").waitFor({ timeout: 60_000 });
     await playUntil(page, () => document.querySelector(".caption").textContent.includes("S1 votes for S2"));
     await control(page, "next-stage").click();
-    await page.getByText("Let your server win an election").waitFor();
+    await page.getByText("Make your server win an election").waitFor();
   });
 }

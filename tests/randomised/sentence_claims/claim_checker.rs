@@ -136,13 +136,13 @@ impl SentenceClaimChecker {
             return;
         };
         self.two_leaders += 1;
-        let elder = "the leader of an older term, adopted it without stepping down";
+        let elder = format!("the leader for a lower term, adopted term {term} without stepping down");
         let how = match (elected, !led) {
             (true, true) => format!("{first} and {id} were both elected in it"),
             (true, false) => format!("{first} was elected in it, and {id}, {elder}"),
             (false, true) => format!("{first}, {elder}, and {id} was elected in it"),
             (false, false) => {
-                format!("{first} and {id} led older terms and adopted it without stepping down")
+                format!("{first} and {id} were leaders for lower terms and adopted term {term} without stepping down")
             }
         };
         let expected = format!("Term {term} has two leaders: {how}.");

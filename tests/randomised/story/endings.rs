@@ -12,11 +12,11 @@ use wavetank::timeline::Run;
 
 /// Words that give a reason. `judge.rs` checks that they are true where they are said.
 const REASONS: [&str; 9] = [
-    "No current leader",
-    "hears from no majority",
+    "no current leader",
+    "doesn't hear from a majority",
     "Since the crash",
     "does not know that it is committed",
-    "from an older term",
+    "from a lower term",
     "cut off from",
     "the uncommitted",
     "no new entries",

@@ -191,7 +191,7 @@ mod tests {
     #[test]
     fn an_ignored_key_is_named_with_its_place() {
         let table = [
-            (json!({"effects": []}), "`effects` in an answer, where it knows only `state`, `do`,"),
+            (json!({"effects": []}), "`effects` in an answer, where it recognises only `state`, `do`,"),
             (json!({"state": {"log": {"entries": [{"cmd": "x"}]}}}), "`cmd` in a log entry, where"),
             (json!({"state": {"leader": "S1", "leaders": 1}}), "`leaders` in `state`, where"),
             (json!({"do": [{"save": {"VotedFor": "S1"}}]}), "`VotedFor` in `save`. Did you mean `votedFor`?"),

@@ -223,7 +223,7 @@ mod tests {
         assert_eq!(drawn, (1, 9));
         assert_eq!(
             why.unwrap().to_string(),
-            "The range must go from low to high, within 1 to 9. Showing 1 to 9."
+            "The range must go from low to high and lie between 1 and 9. Showing 1 to 9."
         );
         assert_eq!(clamp_index_range((Some(8), Some(3)), 9).0, (3, 3));
     }

@@ -210,7 +210,7 @@ mod tests {
         let property = Property::Linearizability;
         assert_eq!(hint(&[property], None, true).to_string(), "Linearizability is undecided");
         let section = format!("{:?}", draw_property(property, None, Some(2), "", &Callback::noop()));
-        assert!(section.contains("Undecided: 2 replies to clients allowed too many orders"), "{section}");
+        assert!(section.contains("Undecided: for 2 replies to clients, there were too many"), "{section}");
         assert!(!section.contains(&say!("panel-holds").to_string()), "{section}");
     }
 }

@@ -352,7 +352,7 @@ fn check_pick(run: &Run, overlap: &MajorityOverlap, picked: ServerSet) -> bool {
 
     let PickedGroupRole::Voters(candidate) = overlap.role else { return false };
     let (wins, voters) = hold_election(run.clone(), candidate, picked);
-    assert!(!wins || !sentence.contains("loses") && !sentence.contains("no majority"), "{place}");
+    assert!(!wins || !sentence.contains("loses") && !sentence.contains("doesn't get a majority"), "{place}");
     if !picked.contains(candidate) {
         return false;
     }

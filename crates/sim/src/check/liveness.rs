@@ -349,7 +349,7 @@ mod tests {
         let link = crate::sim::NetworkLinkOptions { latency: near, ..Default::default() };
         let options =
             SimOptions { link, client_timeout_us: 10_000, client_attempts: 10_000, ..SimOptions::default() };
-        let expected = "C1 sent x = 1 at 20.000 s and still has no result, although S1 has led a majority";
+        let expected = "C1 sent x = 1 at 20.000 s and still has no result, although S1 has been the leader of a majority";
         // An answer takes two seconds and more.
         assert!(found(options.clone(), 1_000_000).iter().any(|found| found.contains(expected)));
         assert!(!found(options, 1000).iter().any(|found| found.contains(expected)));

@@ -280,7 +280,7 @@ mod tests {
     #[test]
     fn nonsense_is_refused_with_a_sentence_that_names_the_place() {
         let table = [
-            ("", "no server"),
+            ("", "doesn't mention a server"),
             ("S2 1", "S1 comes next"),
             ("S1 / S1", "S2 comes next"),
             ("S1:Q4 11", "F, P, C, L or x"),
@@ -291,7 +291,7 @@ mod tests {
             ("S1 11 c", "not a commitIndex"),
             ("S1 11 c3", "ends at index 2"),
             ("S1 21", "cannot decrease"),
-            ("S1:F1 12", "later term"),
+            ("S1:F1 12", "higher term"),
             ("S1:L0", "term 0"),
             ("S10 1", "not a server"),
             ("S1:F4 [5]224", "cannot be entered"),

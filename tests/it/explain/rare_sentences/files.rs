@@ -40,15 +40,15 @@ fn a_history_that_cannot_be_read_says_why() {
         ),
         (
             &(write("[1 2]") + &write("[1 3]").replace(":invoke", ":ok").replace("3]", "[3]]")),
-            "completes with another value",
+            "completes with a different value",
         ),
         (
             &(write("[1 2]").replace(":write", ":read") + "{:type :ok, :process 0, :f :read, :value 2}"),
-            "lacks the key or the version",
+            "doesn't have the key or the version",
         ),
         (
             &(write("1") + &write(&("[".repeat(40) + &"]".repeat(40))) + &write("2")),
-            "nested more than 32 deep",
+            "nested more than 32 levels deep",
         ),
     ];
     check(cases.map(|(text, fragment)| (error(history::read(text)), fragment)));
@@ -105,7 +105,7 @@ fn different_committed_entries_may_have_the_same_term() {
     let log = json!({"a": [{"term": 1, "value": "x"}], "b": [{"term": 1, "value": "y"}]});
     let state = json!({"currentTerm": both(json!(1)), "state": both(json!("Follower")), "votedFor": both(json!("Nil")), "commitIndex": both(json!(1)), "log": log});
     let trace = json!({"#meta": {"format": "ITF"}, "vars": [], "states": [state]});
-    check([(verdicts(&import_log(&trace.to_string())), "committed a different entry of the same term.")]);
+    check([(verdicts(&import_log(&trace.to_string())), "committed a different entry from the same term.")]);
 }
 
 #[test]

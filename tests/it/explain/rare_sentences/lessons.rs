@@ -19,7 +19,7 @@ fn the_errors_of_a_lesson_are_named() {
         ("goal: B :: leaders = 0", "reached before the student has done anything"),
         ("goal: B :: violated(3)", "such as ElectionSafety"),
         ("goal: B :: log(S1) = 1.0", "‘1.0’ is not a log"),
-        ("tools: deliver", "none of the tools for “timeout”"),
+        ("tools: deliver", "any of the tools for “timeout”"),
         ("wrong: B :: term(S1) = 1", "The solution on line 14 would get this reply."),
         ("wrong: B :: term(S2) = 1", "No “wrong” block leads to this reply"),
         ("```wrong\ntimeout S1\n```", "This “wrong” block reaches all goals."),
@@ -66,7 +66,7 @@ fn a_wrong_order_of_events_is_explained() {
         lines((0..puzzle.events.len()).map(|first| puzzle.said(&puzzle.judge(&[first]).0, &[first])));
     check([
         (lines(puzzle.events.iter().map(|event| &event.text)), "reaches S2, which appends it as entry"),
-        (verdicts.clone(), "you left out one that can also happen"),
+        (verdicts.clone(), "you left out an event that can also happen"),
         (verdicts, "S2 isn't the leader and doesn't accept commands."),
     ]);
 }

@@ -103,7 +103,7 @@ fn a_leader_in_a_minority_is_followed_from_the_partition_to_the_loss_of_its_entr
     act(&mut run, Action::Partition { groups: vec![set(&[1, 2]), set(&[3, 4, 5])] });
     assert_says(
         &run,
-        "S1 cannot commit new writes: it reaches only 2 of 5 servers",
+        "S1 cannot commit new writes: it can reach only 2 of 5 servers",
         "It takes 3 to make a majority",
     );
     later(&mut run, 1000);
@@ -114,8 +114,8 @@ fn a_leader_in_a_minority_is_followed_from_the_partition_to_the_loss_of_its_entr
     );
 
     propose(&mut run, s(1), "x", "7");
-    let detail = format!("It does not yet know that {new} leads term {term}");
-    assert_says(&run, "S1 cannot commit x = 7: it reaches only 2 of 5 servers", &detail);
+    let detail = format!("It does not yet know that {new} is the leader for term {term}");
+    assert_says(&run, "S1 cannot commit x = 7: it can reach only 2 of 5 servers", &detail);
     let why = status(&run).unwrap().why(&run).question;
     assert_eq!(why, RunQuestion::Committed(LogEntryRef { index: Index(1), log: Some(s(1)) }));
 
@@ -135,7 +135,7 @@ fn a_link_that_works_one_way_does_not_count() {
     }
     propose(&mut run, s(1), "x", "7");
     let text = status(&run).unwrap().text;
-    assert_eq!(text, "S1 cannot commit x = 7: it reaches S3, S4 and S5, but cannot hear their replies");
+    assert_eq!(text, "S1 cannot commit x = 7: it can reach S3, S4 and S5 but cannot hear their replies");
 }
 
 #[test]
@@ -159,12 +159,12 @@ fn a_client_that_waits_for_a_crashed_server_is_the_headline_until_it_retries() {
     act(&mut run, put("x", "1"));
     later(&mut run, 300);
     act(&mut run, Action::Crash { server: s(1) });
-    assert_says(&run, "S1 crashes", "It was the leader of term 1");
+    assert_says(&run, "S1 crashes", "It was the leader for term 1");
     act(&mut run, put("x", "2"));
     assert_says(
         &run,
         "C1 is waiting for S1, which has crashed",
-        "It has to time out before it can try another server",
+        "The client has to time out before it can try another server",
     );
     later(&mut run, 2000);
     assert!(status(&run).unwrap().text.ends_with(" commits x = 2 (entry 2)"), "{:?}", status(&run));
@@ -206,7 +206,7 @@ fn the_key_events_have_one_item_for_each_election() {
     start_election(&mut run, 1);
     start_election(&mut run, 2);
     deliver(&mut run, 1, 2);
-    assert_eq!(elections(&run), [("S1 and S2 compete to lead term 2".into(), 3)]);
+    assert_eq!(elections(&run), [("S1 and S2 compete to become leader in term 2".into(), 3)]);
     for (from, to) in [(1, 3), (3, 1), (2, 3), (1, 2)] {
         deliver(&mut run, from, to);
     }

@@ -120,7 +120,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
         expected: &[
             "S3 denies S2's vote request for term 3 and stays in term 2: it has recently heard from a leader (D4.2.3).",
             "S1 denies S2's vote request for term 3 and stays in term 2: it is the leader itself (D4.2.3).",
-            "S3 can grant votes again, because it has not heard from a leader for the minimum election timeout (D4.2.3, D9.6).",
+            "S3 can grant votes again because it has not heard from a leader for the minimum election timeout (D4.2.3, D9.6).",
         ],
     },
     ExpectedSentencesCase {
@@ -138,7 +138,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
         expected: &[
             "A leadership transfer to S3 begins. S1 stops accepting commands and sends TimeoutNow to S3 (D3.10).",
             "S1 is transferring its leadership to S3, so C1's request x = 1 waits (D3.10).",
-            "S3 receives S1's TimeoutNow (the request to start an election at once). It becomes a candidate in term 3 (D3.10).",
+            "S3 receives S1's TimeoutNow (a request to start an election immediately). It becomes a candidate in term 3 (D3.10).",
             "A leader asked for this election, so S2 does not withhold its vote",
             "S1 is no longer leader and rejects the pending commands from C1",
         ],
@@ -158,8 +158,8 @@ const STORIES: &[ExpectedSentencesCase] = &[
             later(run, 400);
         },
         expected: &[
-            "A leadership transfer to S3 begins. S1 stops accepting commands and first sends S3 any entries it lacks (D3.10).",
-            "S3 has caught up, so S1 sends it TimeoutNow, the request to start an election at once (§5.3, D3.10).",
+            "A leadership transfer to S3 begins. S1 stops accepting commands and first sends S3 any entries that S3 is missing (D3.10).",
+            "S3 has caught up, so S1 sends it TimeoutNow, a request to start an election immediately (§5.3, D3.10).",
             "The timeout for S3's leadership transfer to S2 expired. S3 cancels the transfer, remains leader and accepts commands again (D3.10).",
         ],
     },
@@ -182,10 +182,10 @@ const STORIES: &[ExpectedSentencesCase] = &[
             "S4 starts. Its disk is empty and it does not belong to a cluster yet, so it waits to be added (D4.2.1).",
             "The leader is asked to add S4. S1 appends the configuration S1, S2, S3 and S4 as entry 4 and sends it to S2, S3 and S4. It takes effect immediately (D4.1).",
             "Cannot remove S2: S1 refuses, because the configuration change at index 4 is not committed yet (D4.1).",
-            "S2 adopts the configuration S1, S2, S3 and S4 at once",
+            "S2 adopts the configuration S1, S2, S3 and S4 immediately",
             " 3 of 4 servers: S1, S2 and S3. The configuration S1, S2, S3 and S4 is committed (§5.3, §5.4.2, §6).",
-            "The leader is asked to remove S1. S1 appends the configuration S2, S3 and S4 as entry 5 and sends it to S2, S3 and S4. It takes effect immediately. S1 leads until the configuration is committed, but no longer counts itself towards a majority",
-            "S1 steps down, because it is not a voter in the committed configuration (§5.3, §5.4.2, §6).",
+            "The leader is asked to remove S1. S1 appends the configuration S2, S3 and S4 as entry 5 and sends it to S2, S3 and S4. It takes effect immediately. S1 remains leader until the configuration is committed, but it no longer counts itself towards a majority",
+            "S1 steps down because it is not a voter in the committed configuration (§5.3, §5.4.2, §6).",
         ],
     },
     ExpectedSentencesCase {
@@ -198,7 +198,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
             later(run, 50);
         },
         expected: &[
-            "Cannot remove S3: S1 refuses, because it has not committed an entry of its own term yet (with the option ‘noop’, a new leader appends one at once) (D4.1).",
+            "Cannot remove S3: S1 refuses, because it has not committed an entry from its current term yet (with the ‘noop’ option, a new leader appends one immediately) (D4.1).",
         ],
     },
     ExpectedSentencesCase {
@@ -220,8 +220,8 @@ const STORIES: &[ExpectedSentencesCase] = &[
         expected: &[
             "S4 times out. It does not belong to a cluster yet and waits to be added (D4.2.1).",
             "S1 appends the configuration S1, S2 and S3 (non-voting: S4) as entry 4 and sends it to S2, S3 and S4. It takes effect immediately. S4 receives the log and becomes a voter once it has caught up (D4.2.1).",
-            "S4 did not catch up with S1 in time, so another round follows (D4.2.1).",
-            "S4 caught up and can now vote: S1 adopts the configuration S1, S2, S3 and S4 at once",
+            "S4 did not catch up with S1 in time, so another catch-up round begins (D4.2.1).",
+            "S4 has caught up and can now vote: S1 adopts the configuration S1, S2, S3 and S4 immediately",
         ],
     },
     ExpectedSentencesCase {
@@ -298,7 +298,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
             "a snapshot up to entry 5 and no log entries",
             "S3 receives bytes 0–19 of S",
             "S3 needs the snapshot from byte 20 on, so S",
-            "'s snapshot up to entry 5. It lacks the snapshot's last entry, so it discards its whole log (§7).",
+            "'s snapshot up to entry 5. It does not have the snapshot's last entry, so it discards its whole log (§7).",
             "'s snapshot up to entry 5 to disk. It sends its reply to S",
         ],
     },
@@ -342,13 +342,13 @@ const STORIES: &[ExpectedSentencesCase] = &[
             "S3 times out. It does not start an election: it has recently heard from a leader, which may still hold a lease (D6.4.1).",
             "C1 sends ‘get x’ (by ReadIndex) to S1 (D6.4).",
             "C1 sends ‘get x’ (under the leader's lease) to S1 (D6.4).",
-            "C1's request ‘get x’ (by ReadIndex) waits until S1 has committed an entry of its own term (D6.4).",
+            "C1's request ‘get x’ (by ReadIndex) waits until S1 has committed an entry from its own term (D6.4).",
             "S1 records commitIndex 3 for C1's request ‘get x’ (by ReadIndex) and checks with S2 and S3 that it is still the leader (D6.4).",
             "A majority has confirmed that S1 is still leader, so S1 answers the reads from C1",
-            "S1 answers C1's read at once. It holds a lease, so it need not check that it still leads (D6.4.1).",
+            "S1 answers C1's read immediately. It holds a lease, so it doesn't have to check that it is still the leader (D6.4.1).",
             "S1 answers C1's request ‘get x’ (local read) immediately from its own state, which may be stale. It has applied its log up to entry 3 (D6.4).",
             "S1's lease, or its attempt to get one, has expired. Without a lease, S1 answers reads with ReadIndex (D6.4.1).",
-            "S2 restarts. It is a follower, and from its disk it recovers term 2 and 3 log entries. Since a leader may still hold a lease, it will deny vote requests for one minimum election timeout (D3.8, D6.4.1).",
+            "S2 restarts. It starts as a follower with what was on its disk: term 2 and 3 log entries. Since a leader may still hold a lease, it will deny vote requests for one minimum election timeout (D3.8, D6.4.1).",
         ],
     },
     ExpectedSentencesCase {
@@ -419,7 +419,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
         },
         expected: &[
             "S1 crashes in the middle of a write. Its disk has complete entries up to index 2 and at most part of the next one (D3.8).",
-            "It removes an incomplete entry that the checksum revealed at the end of its log (D3.8).",
+            "A checksum reveals an incomplete entry at the end of its log, so the server removes that entry (D3.8).",
             "S2's clock now runs 10.5% slow. Raft's safety does not depend on clocks, but leases do (D6.4.1).",
             "S2's clock now runs at normal speed (D6.4.1).",
             "The settings of S3's disk change. The disk now reports writes as complete before they are, which is outside Raft's fault model, so no property is guaranteed (D3.8).",
@@ -427,7 +427,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
             "The settings of S3's disk change. Each write now takes 100 ms to 200 ms. Anything that depends on this disk is delayed by that much, but a leader may be able to commit using the other servers' disks (D10.2.1).",
             "Cannot make each write to S3's disk take 100 ms to 200 ms: that is already the case.",
             "The settings of S3's disk change. The disk has the default speed again. The disk now reports writes as complete before they are",
-            "S3's disk stalls for 1.5 s. Anything that depends on a write waits, and a crash in the meantime loses the write (D3.8, D10.2.1).",
+            "S3's disk stalls for 1.5 s. Anything that depends on a disk write has to wait, and the write is lost if the server crashes in the meantime (D3.8, D10.2.1).",
             "S4's disk is wiped. S4 cannot return. Another server starts with an empty disk and a new name, and waits to be added (D3.8, D4.1).",
             "Cannot restart S4: S4 has lost its disk",
             "S5's disk is wiped. S5 cannot return. Another server starts with an empty disk and a new name, and waits to be added (D3.8, D4.1).",
@@ -447,7 +447,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
             act(run, Action::Crash { server: s(2) });
         },
         expected: &[
-            "S1 does not have enough votes in term 3 yet. All other voters have replied, so it does not ask again (§5.2).",
+            "S1 does not have enough votes in term 3 yet. All the other voters have replied, so it does not ask again (§5.2).",
             "S2 crashes. Entry 3 was not on disk yet and is lost (§5.5, D3.8).",
         ],
     },

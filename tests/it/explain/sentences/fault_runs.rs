@@ -268,7 +268,7 @@ fn a_joint_majority_a_learner_and_a_leader_outside_are_named_when_an_entry_is_no
     let why = |run: &Run, index| why_not_committed(run.world(), Index(index));
     assert_eq!(
         why(&run, 4),
-        "As far as S1 knows, no server has stored entry 4 yet. Committing it takes 2 of the 2 new voters and 2 of the 3 old \
+        "As far as S1 knows, no server has stored entry 4 yet. To be committed, it must be stored by 2 of the 2 new voters and 2 of the 3 old \
          voters. No acknowledgement has come from S1, S2, S3, S4 and S5 (§5.3, §6)."
     );
     later(&mut run, 1000);
@@ -282,7 +282,7 @@ fn a_joint_majority_a_learner_and_a_leader_outside_are_named_when_an_entry_is_no
     later(&mut run, 100);
     assert_eq!(
         why(&run, 5),
-        "As far as S1 knows, entry 5 is stored only on S1 and S3. Committing it takes 2 of 2 voters. No acknowledgement \
+        "As far as S1 knows, entry 5 is stored only on S1 and S3. To be committed, it must be stored by 2 of 2 voters. No acknowledgement \
          has come from S2 (down) (§5.3). Non-voting members do not count: S3 (D4.2.1)."
     );
     act(&mut run, Action::Restart { server: s(2) });
@@ -291,7 +291,7 @@ fn a_joint_majority_a_learner_and_a_leader_outside_are_named_when_an_entry_is_no
     change(&mut run, ConfigChange::Remove(s(1)));
     later(&mut run, 30);
     assert!(
-        why(&run, 6).ends_with("S1 leads without being a voter, so its own copy does not count (§6)."),
+        why(&run, 6).ends_with("S1 is the leader but not a voter, so its own copy doesn't count (§6)."),
         "{}",
         why(&run, 6)
     );

@@ -60,7 +60,7 @@ fn heartbeats_single_votes_acknowledgements_and_writes_are_not_key_events() {
     let (key_events, rest) = partition_sentences(&run);
     for expected in [
         format!("{first} sends heartbeats"),
-        format!("resets its election timer on {first}'s heartbeat"),
+        format!("receives {first}'s heartbeat and resets its election timer"),
         format!("{first} receives S"),
         format!(" votes for {first} in term 1"),
         format!("appends entry 1 from {first}"),
@@ -127,7 +127,7 @@ fn a_deposed_leader_matters_and_a_follower_that_follows_on_does_not() {
     let (matters, text) = request(&mut run, true);
     assert!(matters && text.contains("S2 steps down: term 2 has begun"), "{text}");
     let (matters, text) = request(&mut run, true);
-    assert!(!matters && text.contains("resets its election timer on S1's heartbeat"), "{text}");
+    assert!(!matters && text.contains("receives S1's heartbeat and resets its election timer"), "{text}");
 }
 
 #[test]
@@ -360,8 +360,8 @@ fn a_change_of_options_names_those_that_changed_and_their_values() {
         (80_000, 125_000, 1000);
     assert_eq!(
         set(&options),
-        "The options change: now ‘latency’ is 10 ms to 80 ms, ‘loss’ is 12.5% and ‘duplicate’ is 0.1%."
+        "The options change so that ‘latency’ is 10 ms to 80 ms, ‘loss’ is 12.5% and ‘duplicate’ is 0.1%."
     );
     (options.noop, options.link.loss_ppm) = (false, 0);
-    assert_eq!(set(&options), "The options change: now ‘noop’ is off and ‘loss’ is 0%.");
+    assert_eq!(set(&options), "The options change so that ‘noop’ is off and ‘loss’ is 0%.");
 }

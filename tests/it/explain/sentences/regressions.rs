@@ -70,7 +70,7 @@ fn a_vote_for_an_older_term_is_named_among_those_that_are_counted() {
     start_election(&mut run, 1);
     deliver(&mut run, 2, 1);
     let text = last_delivered(&run, 1);
-    let expected = "S1 becomes leader in term 3. It was elected by 2 of 3 servers: S1 and S2. This count includes S2, which voted in an older term. A rule is off here: ";
+    let expected = "S1 becomes leader in term 3. It was elected by 2 of 3 servers: S1 and S2. This count includes S2, which voted in a lower term. A rule is off here: ";
     assert!(text.starts_with(expected), "{text}");
 }
 
@@ -82,7 +82,7 @@ fn votes_that_are_counted_twice_are_no_majority() {
     duplicate(&mut run, 2, 1);
     deliver(&mut run, 2, 1);
     let text = last_delivered(&run, 1);
-    let expected = "S1 becomes leader in term 2 without a majority. It was elected by only 2 of 5 servers: S1 and S2. With duplicates, that counts as 3 votes. A rule is off here: ";
+    let expected = "S1 becomes leader in term 2 without a majority. It was elected by only 2 of 5 servers: S1 and S2. Because duplicates are counted, the total is 3 votes. A rule is off here: ";
     assert!(text.starts_with(expected), "{text}");
 }
 
@@ -110,11 +110,11 @@ fn whoever_takes_a_term_over_was_not_elected_in_it() {
     };
     assert_eq!(
         two([1, 3]),
-        "Term 3 has two leaders: S1, the leader of an older term, adopted it without stepping down, and S2 was elected in it."
+        "Term 3 has two leaders: S1, the leader for a lower term, adopted term 3 without stepping down, and S2 was elected in it."
     );
     assert_eq!(
         two([3, 1]),
-        "Term 3 has two leaders: S2 was elected in it, and S1, the leader of an older term, adopted it without stepping down."
+        "Term 3 has two leaders: S2 was elected in it, and S1, the leader for a lower term, adopted term 3 without stepping down."
     );
 }
 
@@ -138,7 +138,7 @@ fn a_log_that_is_taken_for_up_to_date_is_still_reported_to_be_behind() {
     let vote = run.events().iter().rev().find_map(|event| wavetank::explain::why_vote(event)).unwrap();
     assert_eq!(
         vote.sentence,
-        "S2 voted for S1 because the candidate's last entry has term 1 and the voter's has term 2, but the candidate's log \
+        "S2 voted for S1 because the candidate's last entry is from term 1 and the voter's is from term 2, but the candidate's log \
          is treated as up to date"
     );
     start_election(&mut run, 2);
@@ -235,7 +235,7 @@ fn a_server_that_asks_whether_it_would_win_counts_answers_to_older_questions_onl
         (&[][..], "S2's PreVote reply for term 2 has no effect: S1 is no longer waiting for it"),
         (
             &[Rule::DropStaleReplies],
-            "S1 wins the PreVote round with 2 of 3 servers: S1 and S2. This count includes S2, which voted in an older term. It becomes a candidate in term 3",
+            "S1 wins the PreVote round with 2 of 3 servers: S1 and S2. This count includes S2, which voted in a lower term. It becomes a candidate in term 3",
         ),
     ] {
         let mut run = by_hand("S1:F1 1 / S2:F1 1 / S3:F2 1", off);

@@ -108,14 +108,14 @@ fn a_leader_makes_no_progress_with_servers_of_a_later_term() {
     says(
         &by_hand("S1:L1 / S2:F2 / S3:F2", &[]),
         RunQuestion::Progress,
-        "Not at the moment. S1 still leads term 1, but S2 and S3",
+        "Not at the moment. S1 is still the leader for term 1, but S2 and S3",
     );
 }
 
 #[test]
 fn an_outdated_leader_is_not_reported_to_delete_an_entry_of_a_later_term() {
     let run = by_hand("S1:L1 / S2:F2 2 / S3:F2", &[]);
-    says(&run, RunQuestion::Committed(slot_of(2, 1)), "is from term 2. S1 leads the earlier term 1");
+    says(&run, RunQuestion::Committed(slot_of(2, 1)), "is from term 2, but S1 is the leader for term 1");
 }
 
 #[test]
@@ -196,11 +196,11 @@ fn an_entry_beyond_the_leaders_log_outlasts_heartbeats_and_is_called_hopeless_on
     exchange(&mut run, 2, 1);
     assert_eq!(found(&run, "why is it not committed"), "Why is entry 2 not committed?");
     for slot in [slot(2), slot_of(1, 2)] {
-        says(&run, RunQuestion::Committed(slot), "will be deleted if S1 accepts a conflicting entry");
+        says(&run, RunQuestion::Committed(slot), "S1 will delete the entry if it accepts a conflicting entry");
         says(&run, RunQuestion::Committed(slot), "only if a server that has it is elected first");
     }
     let overtaken = "S1:F2 111 / S2:L2 12 c2 / S3:F2 12";
-    says(&by_hand(overtaken, &[]), RunQuestion::Committed(slot(3)), "never be committed, because entry 2,");
+    says(&by_hand(overtaken, &[]), RunQuestion::Committed(slot(3)), "never be committed because it would have to follow committed entry 2,");
     let unsound = by_hand(overtaken, &[Rule::LogUpToDate]);
     assert!(!QuestionAtEvent::from(RunQuestion::Committed(slot(3))).answer(&unsound).text.contains("never"));
 }

@@ -142,7 +142,7 @@ fn options_beyond_figure_2_do_not_go_with_paper() {
         let mut options = SimOptions::paper();
         change(&mut options);
         let why = options.check().unwrap_err().to_string();
-        assert!(why.starts_with("the option ‘paper’ "), "{number}: {why}");
+        assert!(why.starts_with("the ‘paper’ option "), "{number}: {why}");
         assert_eq!(options.restricted_to_paper(), SimOptions::paper(), "{number}");
     }
     // Timings, network, disks and clients are not options of the protocol, so `paper` allows them.

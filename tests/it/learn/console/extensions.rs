@@ -77,7 +77,7 @@ fn nobody_can_be_added_while_nobody_leads_or_may_decide() {
     let mut run = in_state("S1:L2 11 c2 / S2:F2 11 / S3:F2 11");
     let why = answer(&mut run, "add S4").unwrap_err();
     assert!(
-        why.ends_with("(with the option ‘noop’, a new leader appends one at once). Run ‘put x 1’ first, and ‘replicate leader’ too if time is stopped."),
+        why.ends_with("(with the ‘noop’ option, a new leader appends one immediately). Run ‘put x 1’ first, and ‘replicate leader’ too if time is stopped."),
         "{why}"
     );
     assert_eq!(run.world().servers().len(), 3);
@@ -90,7 +90,7 @@ fn a_joint_change_is_begun_and_left() {
     let (mut run, leader, _) = settled();
     let output = texts(&mut run, &format!("joint {leader}, S6 s7 learners S8 manual"));
     assert_eq!(output.len(), 4, "three servers start, then they join: {output:?}");
-    assert!(output[3].contains("Until the cluster leaves it"), "{output:?}");
+    assert!(output[3].contains("Until the cluster leaves joint consensus"), "{output:?}");
     later(&mut run, 500);
     let (_, rows) = table(&mut run, "members");
     let row = &rows[leader.slot()];
@@ -136,7 +136,7 @@ fn leadership_is_handed_over() {
     run.run_until(run.world().now_us() + 160_000);
     if super::leader(&run).is_none() && role(&run, leader) == RoleName::Follower {
         let text = answer(&mut run, &format!("state {leader} leader")).unwrap();
-        assert!(text.contains("leads in term"), "{text}");
+        assert!(text.contains("is the leader for term"), "{text}");
     }
 }
 

@@ -158,7 +158,7 @@ impl Judge<'_> {
             ("cut link", leads && loss == Some(DropReason::Cut)),
             ("was dropped", leads && loss == Some(DropReason::ByHand)),
             ("were lost", leads && loss == Some(DropReason::Lost)),
-            ("not come in time", leads && loss.is_none()),
+            ("not arrived in time", leads && loss.is_none()),
         ])
     }
 
@@ -179,7 +179,7 @@ impl Judge<'_> {
         said.reason(&[
             ("already voted", now.voted_for().is_some_and(|it| it != said.server("candidate"))),
             ("out of date", (*last_term, *last_index) < (now.log().last_term(), now.log().last_index())),
-            ("too old", said.number("term") < least_term),
+            ("too low", said.number("term") < least_term),
             ("still have a leader", withholds && before.leader().is_some()),
             ("may still be active", withholds),
         ])

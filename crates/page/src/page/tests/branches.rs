@@ -152,7 +152,7 @@ fn a_comparison_says_when_branches_are_alike() {
     seek(&tab, SeekTarget::Start);
     tab.perform("fork");
     tab.run_for(600);
-    assert_eq!(compare(&tab).text("p"), "No difference found between A and B, compared event by event.");
+    assert_eq!(compare(&tab).text("p"), "An event-by-event comparison found no difference between A and B.");
 
     act(&tab, json!({ "schedule": { "fault": "pause", "everyUs": 60_000_000 } }));
     compare(&tab).assert_says("li", "In B, nothing more happens.");
@@ -162,7 +162,7 @@ fn a_comparison_says_when_branches_are_alike() {
     tab.run().run_for(600_000 - tab.run().now_us());
     compare(&tab).assert_says(
         "p",
-        "No difference: servers, logs, state machines and replies to clients are the same.",
+        "No difference: both branches have the same servers, logs, state machines and replies to clients.",
     );
 }
 

@@ -52,7 +52,7 @@ fn two_leaders_are_said_to_be_allowed() {
     let tab = elected();
     cut_off_leader(&tab);
     tab.run_for(1500);
-    tab.render().assert_says(".caption-allowed", "Raft allows this: S2 has not heard of term");
+    tab.render().assert_says(".caption-allowed", "Raft allows this: S2 doesn't know about term");
 }
 
 #[test]
@@ -85,7 +85,7 @@ fn caption_and_story_tell_of_an_election_that_lies_a_minute_of_heartbeats_back()
     tab.run_for(60_000);
     let leader = tab.run().with_run(|run| run.world().leader().unwrap().node.id());
     let page = tab.render();
-    page.assert_says(".caption", &format!("{leader} leads term 2"));
+    page.assert_says(".caption", &format!("{leader} is leader in term 2"));
     let story = page.text(".feed");
     assert!(
         story.split_once("S2 crashes").unwrap().1.contains(&format!("{leader} becomes leader")),

@@ -104,9 +104,9 @@ fn after_the_written_hints_a_search_says_how_many_moves_away_the_goal_is() {
 fn a_lost_attempt_says_so_unasked_and_its_hint_promises_nothing() {
     let learner = &Learner::open("?lesson=disk&step=3");
     learner.take(&["timeout S3", "exchange S3 S2"]);
-    learner.render().assert_says(".dead-end", "every way leads to a dead end");
+    learner.render().assert_says(".dead-end", "Every path from here leads to a dead end");
     ask_for_hints(learner, 3);
-    learner.render().assert_says(".reply", "every way leads to a dead end");
+    learner.render().assert_says(".reply", "Every path from here leads to a dead end");
 }
 
 #[test]
@@ -118,7 +118,7 @@ fn a_run_with_a_tool_that_the_challenge_does_not_offer_does_not_count() {
 
     console::execute(&learner.run(), "cut S3 S1");
     learner.take(&KINGS);
-    assert_card_says(learner, "so it does not count");
+    assert_card_says(learner, "This run does not count");
     learner.click("lesson-next");
     let listing = read_listing(learner);
     assert!(!listing.contains("your best") && !listing.contains("done"), "{listing}");
@@ -164,7 +164,7 @@ fn an_experiment_about_disks_is_solved_between_two_events_in_as_many_moves_as_it
         learner.take(&[command]);
         assert!(!learner.run().is_playing(), "{command}");
     }
-    assert_card_says(learner, "You matched the par.");
+    assert_card_says(learner, "You matched par.");
 }
 
 #[test]

@@ -102,7 +102,7 @@ fn keys_bring_two_candidates_an_answer_and_the_glossary() {
     press_key(&tab, "Q");
     assert!(tab.render().has("#details .answer-text"));
     press_key(&tab, "J");
-    tab.render().assert_says("dialog", "Terms with a dotted underline show their definitions");
+    tab.render().assert_says("dialog", "A term with a dotted underline shows its definition");
 }
 
 #[test]

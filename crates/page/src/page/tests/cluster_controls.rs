@@ -80,7 +80,7 @@ fn the_setup_of_an_address_is_taken_and_a_risky_one_is_warned_of() {
     let tab = Tab::open("?servers=3&seed=11&election=200-400&heartbeat=500&latency=5-6");
     assert_eq!((tab.run().server_count(), tab.run().setup().seed.0), (3, 11));
     tab.perform("setup");
-    tab.render().assert_says(".tab-panel", "depose a working leader again and again");
+    tab.render().assert_says(".tab-panel", "again and again, forcing a working leader to step down");
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn the_key_l_opens_the_replication_scenario_of_raftscope_and_help_says_which_key
     tab.run_for(1000);
     assert_eq!(of_servers(&tab.run(), "commit"), json!([3, 3, 3, 3, 3]));
     press("?");
-    tab.render().assert_says("dialog", "timers cannot be spread or aligned");
+    tab.render().assert_says("dialog", "can't spread out or align the timers");
 }
 
 #[test]

@@ -44,7 +44,7 @@ fn a_value_is_put_answered_when_it_is_committed_and_read_again_and_markup_stays_
     );
     tab.run_for(1000);
     let page = type_lines(&tab, &[]);
-    page.assert_says(".console-output", "S3 leads in term");
+    page.assert_says(".console-output", "S3 is the leader for term");
     page.assert_says(".console-output", "Text with spaces goes in quotes");
     let lines = page.texts(".console-text");
     let is_read =

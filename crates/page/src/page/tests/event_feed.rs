@@ -13,7 +13,7 @@ fn filter(tab: &Tab, filter: EventFilter) {
 #[test]
 fn the_story_folds_the_heartbeats_since_its_last_row_into_one_line() {
     let tab = paused_at("?seed=7", 600);
-    tab.render().assert_says(".feed-routine.holds", "Since then, only routine events such as heartbeats.");
+    tab.render().assert_says(".feed-routine.holds", "Since then, there have been only routine events");
     tab.perform("crash-leader");
     assert!(!tab.render().has(".feed-routine.holds"));
     tab.run_for(2000);

@@ -163,7 +163,7 @@ fn a_filtered_event_list_has_the_lines_of_the_story_or_of_the_chosen_filter() {
     render_dialog(&tab, choice.clone()).assert_says(".export-fields label:has([checked])", "filter");
     let (_, story) = write(&tab, WORDS, choice.clone());
     assert_contains(&story, "S1, S3, S4 and S5 vote for S2");
-    assert_contains(&story, "S2 leads term 1, and keeps sending heartbeats");
+    assert_contains(&story, "S2 is the leader for term 1 and keeps sending heartbeats");
 
     let filter = EventFilter::ALL.toggled(EventCategory::Replication);
     tab.run().panel_store().update(|chosen| *chosen = ChosenEventFilter(Some(filter)));

@@ -62,7 +62,7 @@ fn a_screen_reader_gets_each_log_as_its_terms_and_a_given_state_is_drawn_as_rows
 #[test]
 fn an_entry_of_an_older_term_is_not_counted() {
     let page = Tab::open("?state=S1:L4%2012/S2:F4%2012/S3:F4%2012/S4:F4%201/S5:F4%201").render();
-    assert_eq!(page.texts(".log-note"), ["entry 2 waits for one of term 4"]);
+    assert_eq!(page.texts(".log-note"), ["entry 2 waits for a term 4 entry"]);
 }
 
 #[test]
@@ -95,11 +95,11 @@ fn a_leader_in_a_minority_says_so_unasked_behind_one_wall() {
     propose(new, "y", "4", 8);
 
     let page = tab.render();
-    assert_eq!(page.text(".caption-allowed"), "S2 cannot commit x = 7: it reaches only 2 of 5 servers.");
+    assert_eq!(page.text(".caption-allowed"), "S2 cannot commit x = 7: it can reach only 2 of 5 servers.");
     assert_eq!(page.texts(".log-note.fault"), ["on 2 of 5, needs 3"]);
     assert_eq!((page.count(".wall"), page.count(".cut-mark")), (1, 0));
     tab.press("why");
-    tab.render().assert_says("#details", "Another entry, from term 3, is committed at that index");
+    tab.render().assert_says("#details", "A different entry, from term 3, is committed at that index");
 }
 
 #[test]

@@ -139,7 +139,7 @@ fn a_printout_has_all_steps_with_the_answers_apart() {
 #[test]
 fn the_picture_marks_the_violation_in_the_caption_and_no_entry_that_was_written_after_it() {
     let page = solve("?lesson=lost-write").render();
-    page.assert_says(".caption", "S1 applied an entry of term 1, but S3 applied a different one");
+    page.assert_says(".caption", "S1 applied an entry from term 1, but S3 applied a different entry");
     assert_eq!(page.attributes(".log-row:has(.accused)", "data-log"), ["S3"]);
 }
 

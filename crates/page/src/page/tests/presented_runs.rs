@@ -17,7 +17,7 @@ fn figure_8_is_told_in_five_parts_of_which_the_last_two_are_futures_of_one_state
     for (step, command, caption, terms) in [
         (3, "next-caption", "on a majority, but it is not committed.", ["124", "12", "12", "1", "13"]),
         (4, "next-caption", "The entry is overwritten", ["13"; 5]),
-        (5, "next-caption", "an entry of the leader's own term", ["124", "124", "124", "1", "13"]),
+        (5, "next-caption", "An entry from the leader's own term", ["124", "124", "124", "1", "13"]),
         (4, "previous-caption", "The entry is overwritten", ["13"; 5]),
     ] {
         tab.press(command);

@@ -233,7 +233,7 @@ fn a_run_of_an_earlier_version_that_runs_differently_stays_as_it_was_and_going_o
     }
     let notices = follow(&mut made, "Other");
     assert_contains(&notices, "The run was made by an earlier version (semantics 1; this version's is 2)");
-    assert_contains(&notices, "continuing here makes a copy");
+    assert_contains(&notices, "you will be working on a copy");
     let before = read_stored("Other");
     assert_eq!(before["branches"], made["branches"]);
 

@@ -179,7 +179,7 @@ fn with_all_rules_on_a_hunt_finds_nothing_and_it_starts_from_the_console_too() {
 #[test]
 fn a_hunt_that_never_uses_a_rule_that_is_off_says_so() {
     let outcome = hunt(&paused_at("?seed=7&off=jointPhase", 0), 2, 2);
-    let (verdict, need) = outcome.split_once("The rule jointPhase was not tested").unwrap();
+    let (verdict, need) = outcome.split_once("The jointPhase rule was not tested").unwrap();
     assert!(
         verdict.starts_with("No property was violated") && need.contains("membership changes"),
         "{outcome}"

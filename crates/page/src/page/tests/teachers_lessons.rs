@@ -175,7 +175,7 @@ fn a_plot_is_neither_shown_nor_printed_before_its_question_is_answered_for_good(
     learner.render().assert_says(".lesson", "You can answer this question only once.");
     learner.click("lesson-next");
     let page = learner.render();
-    page.assert_says(".picture-withheld", "The picture appears when you have answered step 1.");
+    page.assert_says(".picture-withheld", "The picture will appear once you have answered step 1.");
     assert!(!page.has(".lesson-plot") && !page.text("body").contains("It took"));
 
     learner.click("lesson-back");

@@ -169,7 +169,7 @@ fn a_violation_by_lying_disks_is_marked_on_the_tape_and_can_be_neither_repaired_
         (
             "snapshotOnlyIfNewer",
             "Turn the rule on and replay",
-            "No rule that you turned on blocked anything, yet a property is violated",
+            "None of the rules that you turned on blocked anything, and a property is still violated",
         ),
     ] {
         let tab = paused_at(&format!("?seed=7&servers=3&off={off}"), 1000);

@@ -82,7 +82,7 @@ fn a_handler_that_fails_stops_the_run_with_its_error() {
     let write = watch(&on_command("missing()"), CourseStage::Commit);
     write.play_until(|run| !run.is_playing());
     let notice = write.render().text(".notice");
-    assert!(notice.starts_with("Your servers can't go on") && notice.contains("NameError"), "{notice}");
+    assert!(notice.starts_with("Your servers can't continue") && notice.contains("NameError"), "{notice}");
 }
 
 #[test]
@@ -113,7 +113,7 @@ fn the_marks_follow_next_back_and_the_selected_server() {
 fn start_over_takes_the_new_code() {
     let write = watch(PYTHON, CourseStage::Commit);
     write.enter(&on_command("print('new code')"));
-    write.render().assert_says(".write-outdated", "Start over runs the new code");
+    write.render().assert_says(".write-outdated", "Press Start over to run the new code");
     write.screen.start_over();
     write.answer();
     write.play_until(|run| has_committed(run, 1));
@@ -127,7 +127,7 @@ fn servers_without_timers_are_said_to_be_idle() {
     let write = WriteTab::open("python", CourseStage::Vote, wavetank_guest::PYTHON[0].1);
     write.screen.watch(LiveScene::Cluster(5));
     write.answer();
-    write.render().assert_says(".write-scene", "Your servers have set no timer");
+    write.render().assert_says(".write-scene", "your servers haven't set a timer");
 }
 
 #[test]

@@ -131,7 +131,7 @@ fn the_details_follow_a_pre_vote_and_a_leadership_transfer() {
     assert_lines(server(run, 1), &[transfer, "Transfer timeout: expires at 450.00 ms"]);
     assert_lines(
         run_until_message(run, r#""timeoutNow""#),
-        &["Request: S2 should start an election at once"],
+        &["Request: S2 should start an election immediately"],
     );
     assert_lines(
         run_until_message(run, r#""requestVote""#),

@@ -29,7 +29,7 @@ fn a_vote_that_is_being_written_holds_back_its_reply() {
     assert_eq!(write(&writing.disk), "currentTerm 0 (writing 1); votedFor none (writing S1); log empty");
     assert_eq!(
         writing.held.unwrap().to_string(),
-        "“Vote granted” for S1 is held back until the disk has finished."
+        "“Vote granted” for S1 is held back until the disk has finished writing."
     );
 
     let saved = play("timeout S1; until vote(S2) = S1; wait 8ms", "S2");

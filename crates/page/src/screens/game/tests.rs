@@ -211,7 +211,7 @@ fn a_move_that_does_nothing_says_why_and_is_not_recorded() {
         ("", "p2", "isn’t a leader"),
         ("", "c12", "Both logs are empty"),
         ("", "r3", "no payment to lose"),
-        ("p1c12r2", "c12", "won’t send again"),
+        ("p1c12r2", "c12", "won’t resend"),
         ("disk.p1e21", "c21", "only a different payment in its position"),
         (&full, "p1", "at most 99 moves"),
     ] {

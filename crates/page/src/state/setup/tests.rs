@@ -118,9 +118,9 @@ fn a_misspelt_parameter_gets_its_hint_and_the_rest_opens() {
 #[test]
 fn a_parameter_that_cannot_be_used_is_named_and_the_rest_opens() {
     let table = [
-        ("?measure=wan", "off=preVote", "an experiment does not take it"),
+        ("?measure=wan", "off=preVote", "it doesn't apply to experiments"),
         ("?measure=wan", "trails=5", "did you mean ‘trials’?"),
-        ("?lesson=votes", "limit=5", "only an experiment takes it"),
+        ("?lesson=votes", "limit=5", "it applies only to experiments"),
         ("?write", "stages=3-9", "1 to 7"),
     ];
     for (address, parameter, why) in table {

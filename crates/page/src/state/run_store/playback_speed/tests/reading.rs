@@ -95,7 +95,7 @@ fn the_denials_of_a_contested_election_share_a_line_that_can_be_read() {
     let _caption = run_store.wait_for_reader(None);
     let mut shown = time_headlines(&run_store, 400_000);
     shown.retain(|(text, _)| text.contains("already voted"));
-    assert!(shown.iter().any(|(text, _)| text.contains("are denied by")), "{shown:#?}");
+    assert!(shown.iter().any(|(text, _)| text.contains("are denied votes by")), "{shown:#?}");
     assert!(shown.iter().all(|(text, ms)| is_readable(text, *ms)), "{shown:#?}");
 }
 
