@@ -80,7 +80,10 @@ story-catches-up = { $count ->
 story-replaces = { $count ->
     [one] overwrites
    *[other] overwrite
-} { $old } with { $new }
+} { $is_alike ->
+    [yes] the old { $old } with the leader's { $new }
+   *[no] { $old } with { $new }
+}
 story-learns = { $count ->
     [one] learns
    *[other] learn
@@ -151,7 +154,6 @@ story-members = { $joint ->
 } { $members }
 # An entry whose command is also in a committed entry.
 story-twin = { $entry } (entry { $index } from term { $term })
-story-older = the old { $entries }
 
 ## Clients. $read is "x = 1", or story-absent.
 

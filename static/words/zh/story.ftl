@@ -50,7 +50,10 @@ story-old-leader = { $servers } 拒绝 { $leader } 的消息：任期 { $term } 
 story-stores = 存下 { $entries }
 story-writes-slowly = 收到 { $entries }，但必须等待缓慢的磁盘
 story-catches-up = 追赶进度：从 { $leader } 得到 { $entries }
-story-replaces = 用 { $new } 覆盖 { $old }
+story-replaces = { $is_alike ->
+    [yes] 用领导者的 { $new } 覆盖旧的 { $old }
+   *[no] 用 { $new } 覆盖 { $old }
+}
 story-learns = 得知 { $entries } 已提交
 story-follows = 跟随 { $leader }
 story-yields = { $role ->
@@ -91,7 +94,6 @@ story-members = { $joint ->
    *[no] 配置
 } { $members }
 story-twin = { $entry }（任期 { $term } 的条目 { $index }）
-story-older = 旧的 { $entries }
 
 story-crosses = { $client } 越过分区，去询问 { $to }
 story-no-side = 与服务器处的客户端不同，它不属于任何一侧

@@ -174,7 +174,7 @@ fn a_client_without_a_side_is_said_to_cross_the_partition() {
             "cannot commit x = 1",
             "C1 crosses the partition and asks S2",
             "commits x = 1",
-            "the old x = 1 with x = 1",
+            "the old x = 1 with the leader's x = 1",
         ],
     );
 }
@@ -214,10 +214,7 @@ fn the_headlines_have_the_news_of_rafts_extensions() {
     for (commands, parts) in [
         ("remove S1", &["has no vote, so it steps down"][..]),
         ("transfer S2", &["S2 is told to take over and becomes a candidate"]),
-        (
-            "set preVote on\nkill S1",
-            &["asks for PreVotes", "would vote", "PreVotes and becomes a candidate"],
-        ),
+        ("set preVote on\nkill S1", &["asks for PreVotes", "would vote", "PreVotes and becomes a candidate"]),
         ("disk S2 3s\ndisk S3 3s\nclient S1 x = 2", &["S2 and S3 get x = 2 but have to wait"]),
         (&format!("learner S4\n{stranded}"), &["S1 cannot commit x = 2"]),
         (&format!("{stranded}\nclient S2 x = 3\nsnapshot S2 S3\nheal"), &["snapshot and loses x = 2"]),
@@ -356,4 +353,12 @@ fn a_move_is_told_by_its_overwrite_and_not_by_the_replies_after_it() {
     let scope = CaptionScope::Lesson { since: 0, move_start: Some(0) };
     let told = caption(&mut Narrator::default(), &run_of(moves, 3, 1), scope).unwrap();
     assert!(told.text.starts_with("S3 ") && told.detail.contains("never committed"), "{told:?}");
+}
+
+#[test]
+fn a_lost_election_is_told_by_its_denials_and_not_by_the_last_vote() {
+    let moves = "state S1:F2 2 / S2:F2 2 / S3:F2 2 / S4:F2 11 / S5:F2 11\nmanual\nelect S5";
+    let scope = CaptionScope::Lesson { since: 0, move_start: Some(0) };
+    let told = caption(&mut Narrator::default(), &run_of(moves, 5, 1), scope).unwrap();
+    assert!(told.text.contains("S3 den"), "{told:?}");
 }

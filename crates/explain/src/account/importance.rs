@@ -2,8 +2,8 @@
 
 use super::deed::{Ballot, Deed, Replication};
 use super::reasons::Denial;
-use crate::raft::RoleName;
-use crate::sim::Event;
+use crate::raft::{MessageBody, RoleName};
+use crate::sim::{Event, EventKind, PacketContent};
 use crate::timeline::Run;
 
 /// The most events of a move that are ranked.
@@ -101,6 +101,13 @@ pub(super) fn has_notable_deed(event: &Event) -> bool {
     Deed::of(event).is_some_and(|deed| deed.importance() > Importance::Minor)
 }
 
+fn is_about_vote(event: &Event) -> bool {
+    let EventKind::Delivered { content: PacketContent::Raft(message), .. } = &event.what else {
+        return false;
+    };
+    matches!(message.body, MessageBody::RequestVote { .. } | MessageBody::RequestVoteReply { .. })
+}
+
 /// Finds the point of a move that began with event number `from`: its latest overwrite, or else its latest major deed
 /// that still stands, or else the refusal on which it ends.
 #[must_use]
@@ -117,6 +124,9 @@ pub fn find_turning_point(run: &Run, from: u64) -> Option<&Event> {
         })
     });
     let overwrite = major.clone().find(|(_, deed)| deed.is_some_and(Deed::overwrites));
-    let refusal = decisions.take(REFUSAL_AGE_MAX).find(|(_, deed)| deed.is_some_and(Deed::refuses));
+    // The votes that a candidate does get don't hide the denial that keeps it from winning.
+    let votes = decisions.clone().take_while(|(event, _)| is_about_vote(event)).count();
+    let refusal =
+        decisions.take(votes.max(REFUSAL_AGE_MAX)).find(|(_, deed)| deed.is_some_and(Deed::refuses));
     overwrite.or(major.next()).or(refusal).map(|(event, _)| event)
 }

@@ -50,7 +50,7 @@ impl<'a> EntryNames<'a> {
 
     /// Names overwritten entries, of which the last had this term.
     pub fn deleted(self, span: Span, term: Term) -> LocalizedTextArgument {
-        let old = name_span(span, &|index| {
+        name_span(span, &|index| {
             if !self.is_sound {
                 return None;
             }
@@ -61,9 +61,7 @@ impl<'a> EntryNames<'a> {
                 .take(LOOK_BACK)
                 .filter(|other| find_carried(other, span.1).is_some_and(|last| last.term == term));
             written.or_else(|| self.name(resent.find_map(|other| find_carried(other, index))?))
-        });
-        // A resent command may replace its own first attempt.
-        if old == self.carried(span) { say!("story-older", entries = old).into() } else { old }
+        })
     }
 
     /// Names an entry by its command, wherever it is or was.

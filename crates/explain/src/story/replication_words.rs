@@ -24,7 +24,9 @@ pub(super) fn describe(
     let committed = learned.map(|span| (names.committed(span), span.0 == span.1));
     let does = match (deleted, stored.map(|span| names.carried(span))) {
         (Some((span, term)), Some(new)) => {
-            say!("story-replaces", count, old = names.deleted(span, term), new)
+            let old = names.deleted(span, term);
+            // The two have the same name if they go by their index, or if a command replaces its own first attempt.
+            say!("story-replaces", count, is_alike = old == new, old, new)
         }
         (None, Some(entries)) if is_late && lost_role.is_none() => {
             say!("story-catches-up", count, entries, leader)

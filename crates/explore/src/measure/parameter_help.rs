@@ -172,7 +172,7 @@ fn describe_parameter(parameter: TrialParameter) -> Option<(&'static str, String
         TrialParameter::Timers => (
             "fresh",
             "With `running`, the leader crashes while the followers' election timers are running. With \
-             `fresh`, a trial begins without a leader, and all timers start at once."
+             `fresh`, a trial begins without a leader, and all timers start together."
                 .into(),
         ),
         TrialParameter::Logs => (

@@ -4,7 +4,7 @@ pub mod source;
 mod timelines;
 mod view_model;
 
-pub use view_model::ProofView;
+pub use view_model::{ProofView, find_named_link};
 
 use std::rc::Rc;
 use view_model::LINKS;
@@ -48,7 +48,7 @@ fn draw_link(view: &ProofView, link: &'static str, state: LinkState) -> Html {
         LinkState::Untested => ("untested", RING, ""),
     };
     html! {
-        <li data-link={link} data-state={state}>
+        <li data-link={link} data-state={state} aria-current={(view.discussed == Some(link)).then_some("step")}>
             <svg viewBox="0 0 24 36" role="img" aria-label={say!("proof-state", state).to_string()}><path d={format!("{ring}{mark}")} /></svg>
             <p><b>{ say!("proof-link", link).to_string() }</b>{ " " }<span>{ text.to_string() }</span></p>
         </li>

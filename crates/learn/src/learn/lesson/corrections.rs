@@ -1,10 +1,10 @@
-//! Keeps the progress and the marks of built-in lessons whose commands differ from those of release 702f7203.
+//! Keeps the progress and the marks of built-in lessons whose commands differ from those of an earlier release.
 //! Their questions, right answers and goals are the same.
 
 use crate::timeline::{Recording, StartState};
 
 /// The digest of each corrected lesson, with the released one.
-const VERSIONS: [(&str, &str); 12] = [
+const VERSIONS: [(&str, &str); 14] = [
     // `figure-8`, and its students' copy.
     ("2043a51c", "1ea29002"),
     ("752c4180", "8baac959"),
@@ -23,6 +23,9 @@ const VERSIONS: [(&str, &str); 12] = [
     // `study-after`, and its students' copy.
     ("c1e5e682", "6f48bfbc"),
     ("eeb73742", "e0c3a490"),
+    // `proof`, and its students' copy.
+    ("07e385e2", "f7475840"),
+    ("e89afe10", "ad5dffbc"),
 ];
 
 /// The start states that a task has in different releases, by the version of its lesson.

@@ -46,11 +46,11 @@ fn describe_block_command(name: &str) -> (&'static [&'static str], String) {
             format!("Let time pass until a [goal](goals.md) holds. The command fails after {seconds} s."),
         ),
         "servers" => {
-            (&["servers 3"], "Set the size of a new cluster. It stands at the top of a file, or in a `start` block.".into())
+            (&["servers 3"], "Set the size of a new cluster. It goes at the top of a file or in a `start` block.".into())
         }
         "seed" => (
             &["seed 5"],
-            "Set the seed of the random timeouts and delays. It stands at the top of a file, or in a `start` block.".into(),
+            "Set the seed of the random timeouts and delays. It goes at the top of a file or in a `start` block.".into(),
         ),
         _ => (&[], String::new()),
     }

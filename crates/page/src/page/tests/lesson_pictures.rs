@@ -206,3 +206,13 @@ fn the_proof_names_the_rule_that_is_off_and_a_witness_that_forgets_its_log_break
     }
     assert!(lesson(&tab).is_solved());
 }
+
+#[test]
+fn the_proof_highlights_the_link_that_a_step_is_about() {
+    let links = ["overlap", "order", "persistence", "comparison", "comparison"];
+    for step in 2..=11 {
+        let marked = open_step("proof", step).render().attributes("[data-link][aria-current]", "data-link");
+        let expected = (3..=7).contains(&step).then(|| links[step - 3]);
+        assert_eq!(marked, expected.as_slice(), "step {step}");
+    }
+}

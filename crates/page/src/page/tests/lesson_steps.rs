@@ -62,11 +62,12 @@ fn a_dead_end_says_so_and_undo_and_start_over_take_the_ticks_back() {
 }
 
 #[test]
-fn a_tasks_ending_replaces_its_instructions_and_the_learner_can_play_on() {
+fn a_tasks_text_stays_above_its_ending_and_the_learner_can_play_on() {
     let learner = solve("?lesson=log-matching&step=3");
     let page = learner.render();
     assert!(page.has(".task-ending") && page.has(".mail[data-message^='S3>S1'] .mail-card:not([disabled])"));
-    assert_eq!(page.text("#lesson-text"), "");
+    let before = Learner::open("?lesson=log-matching&step=3").render().text("#lesson-text");
+    assert!(!before.is_empty() && page.text("#lesson-text") == before);
     learner.make_move("deliver S3 S1", true);
     let progress =
         learner.run().with_run(|run| run.world().servers()[0].node.progress("S3".parse().unwrap()));

@@ -31,5 +31,5 @@ fn name_entry(run: &Run, proof: Proof) -> ProofView {
     let command =
         found.filter(|it| matches!(it.payload, Payload::Command(_))).map(|it| command_text(&it.payload));
     let entry = command.filter(|text| !text.is_empty()).unwrap_or_else(|| say!("proof-entry", index).into());
-    ProofView { proof, entry }
+    ProofView { proof, entry, discussed: None }
 }

@@ -12,6 +12,14 @@ pub struct ProofView {
     pub proof: Proof,
     /// The entry's command, or else its index.
     pub entry: String,
+    /// The link that a lesson's step is about.
+    pub discussed: Option<&'static str>,
+}
+
+/// Returns the link whose name is part of a phrase.
+pub fn find_named_link(phrase: &str) -> Option<&'static str> {
+    let phrase = phrase.to_lowercase();
+    LINKS.into_iter().find(|&link| phrase.contains(&say!("proof-link", link).to_string().to_lowercase()))
 }
 
 impl ProofView {

@@ -9,7 +9,7 @@ use super::state::lesson_progress_store;
 use super::state::open_lesson_state::OpenLessonState;
 use super::step::experiment_plot::LessonPlot;
 use super::step::navigation::TourBar;
-use super::step::proof_scene::ProofScene;
+use super::step::proof_scene::{ProofScene, find_discussed_link};
 use super::step::receipts::ReceiptSlip;
 use super::step::rules_badge::RulesBadge;
 use super::step::step_card::StepCard;
@@ -51,7 +51,7 @@ fn draw_scene(open: &OpenLessonState, layers: LessonDisplaySettings) -> Html {
     let keeps_cluster = layers.arrangement.is_some() || layers.offers_messages;
     let cluster = html! { <ClusterAndLogs detailed={has_layer(open, "indexes")} has_details=false layers={Rc::new(layers)} /> };
     if names_layer(open, "proof") {
-        html! { <ProofScene {cluster} {keeps_cluster} /> }
+        html! { <ProofScene {cluster} {keeps_cluster} discussed={find_discussed_link(open.step())} /> }
     } else if names_layer(open, "receipts") && has_layer(open, "logs") {
         html! { <div class="with-receipts"><div class="scene">{ cluster }</div><ReceiptSlip /></div> }
     } else {

@@ -56,8 +56,8 @@ pub fn StepCard() -> Html {
     let was_solved =
         is_task && !open.is_solved() && assignment.is_some_and(|it| it.has_solved(open.progress.step));
 
-    // The ending takes the place of instructions that have just been followed.
-    let has_text = open.step_state.solved_run.is_none();
+    // A tour's caption has room for one of the two, so there the ending takes the place of the text.
+    let has_text = !is_tour || open.step_state.solved_run.is_none();
 
     let key = format!("{:p} {}", open.loaded, open.progress.step);
     let class =
