@@ -256,7 +256,7 @@ fn histories_are_judged() {
             1,
             "2 operations: not linearizable.\n\
              C2's ‘get x’ (called at 20 µs, returned nothing at 30 µs) does not fit anywhere among the operations on ‘x’. In the \
-             longest valid order, C1's x = 1 (called at 0 µs, returned ‘OK’ at 10 µs) leaves the value at ‘1’.\n\
+             longest valid order, the value after C1's x = 1 (called at 0 µs, returned ‘OK’ at 10 µs) is ‘1’.\n\
              The longest valid order found has 1 of the 2 operations on ‘x’:\n  \
              C1's x = 1 (called at 0 µs, returned ‘OK’ at 10 µs)\nEvery key was assumed to be empty at the start. If not, use --initial VALUE.\n"
         )

@@ -239,7 +239,7 @@ deed-lost = { $one ->
 deed-lost-vote = Its latest term or vote was not on disk yet and is lost
 deed-led = It was the leader for term { $term }
 # `state` lists what it has: term, vote, entries.
-deed-restarted = It starts as a follower with what was on its disk: { $state }
+deed-restarted = It starts as a follower and recovers { $state } from its disk
 deed-state-term = term { $term }
 deed-state-vote = { $itself ->
     [yes] its vote for itself

@@ -36,7 +36,7 @@ history-failed = { $count ->
     [one] One operation failed and was left out, since it never took effect.
    *[other] { $count } operations failed and were left out, since they never took effect.
 }
-history-failed-write-read = The value { $value } was read, but the only write with that value was reported as failed (event { $event } of the file).
+history-failed-write-read = The value { $value } was read, but every write with that value was reported as failed (see event { $event } of the file).
 history-no-times = The file has no timestamps that can be read, so the times shown are event numbers.
 history-open-line = The last line has no line end, so it may be cut off.
 history-initial = Every key was assumed to start with the value { $value }.

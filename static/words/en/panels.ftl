@@ -118,7 +118,7 @@ panel-random-faults-now = { $level ->
     [swell] Messages are delayed, a few are lost, and a link fails now and then.
     [storm] Messages are delayed, lost and duplicated. Servers crash and pause, and the network splits.
     [nightmare] One message in seven is lost. Leaders crash, servers pause, disks stall, and the network splits.
-   *[custom] You have changed the network or disk settings yourself. Choosing a level replaces your changes.
+   *[custom] This run has its own network or disk settings. Choosing a level replaces them.
 }
 panel-schedules-running = { $count ->
     [0] none
@@ -193,7 +193,7 @@ option-about = { $name ->
     [loss] The percentage of messages that are lost. Raft must stay safe no matter how many messages are lost.
     [duplicate] The percentage of messages that arrive twice. Raft must stay safe even when messages are duplicated.
     [fsync] How long a write takes to reach the disk. A reply that depends on a write has to wait until the write has finished.
-    [unanimousStart] A candidate whose log is empty needs a vote from every server, as in NATS.
+    [unanimousStart] A candidate whose log is empty needs a vote from every voter, as in NATS.
     [bootstrap] In a new run, every log can begin with entries from term 1. Choose between no entries, one configuration entry (as in hashicorp/raft) and one entry for each member (as in etcd).
    *[other] ?
 }

@@ -175,7 +175,7 @@ property-operation-of = { $client }'s { $op }
 property-operation-done = { $op } (called at { $call }, returned { $answer } at { $ret })
 property-operation-open = { $op } (called at { $call }, never returned)
 property-value-impossible = { $operation } does not fit anywhere among the operations on ‘{ $key }’. No order of the operations that began before it returned produces { $value }.
-property-no-place-after = { $operation } does not fit anywhere among the operations on ‘{ $key }’. In the longest valid order, { $before } leaves the value at { $value }.
+property-no-place-after = { $operation } does not fit anywhere among the operations on ‘{ $key }’. In the longest valid order, the value after { $before } is { $value }.
 property-no-place = { $operation } does not fit anywhere among the operations on ‘{ $key }’. In the longest valid order, the value before it is { $value }.
 
 # Replies of the key-value store, and the one operation that has no short form.

@@ -283,7 +283,7 @@ answer-leader-stuck = A leader would normally lower nextIndex and try again. How
 answer-nobody-sends = There is no leader to send anything to { $to }.
 answer-leader-itself = { $leader } is the leader and doesn't send messages to itself.
 answer-not-a-member = { $leader } doesn't send anything to { $to } because { $to } isn't in { $leader }'s configuration.
-answer-next-heartbeat = Next, { $leader } sends { $to } a heartbeat because nextIndex for { $to } is { $next } and the leader's log { $last ->
+answer-next-heartbeat = Next, { $leader } sends { $to } a heartbeat. nextIndex for { $to } is { $next }, and the leader's log { $last ->
     [0] is empty.
    *[other] ends at entry { $last }.
 }

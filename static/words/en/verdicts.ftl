@@ -190,7 +190,7 @@ verdict-cause-win = on becoming leader
 verdict-cause-old-reply = because of a reply from an earlier term
 verdict-cause-refusal = because of a rejection
 verdict-cause-reply = after a reply
-verdict-cause-no-reply = without having received a reply
+verdict-cause-no-reply = without having received a new reply
 verdict-next-below-one = { $server } set { -nextIndex }[{ $peer }] to { $next }, although the first entry has index 1{ $is_refusal ->
     [yes] {". "}The same rejection can arrive more than once
    *[no] {""}

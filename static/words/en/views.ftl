@@ -257,7 +257,7 @@ summary-sheet-title = { $part ->
 summary-sheet-rules = { $part ->
     [elect] Each election begins a new term. / A server votes once per term. / Random timeouts make ties rare.
     [copy] A follower accepts an entry only if the entry before it matches. / The leader's entries replace conflicting ones. / A leader commits an entry from its current term once a majority has stored it. Earlier entries are committed with it. / Servers apply committed entries in order.
-   *[keep] A server saves its term, vote and log before it replies. / It rejects requests from a lower term. / It denies its vote to a less up-to-date log. The higher last term wins, and length breaks ties.
+   *[keep] A server saves its term, vote and log before it replies. / It rejects requests from a lower term. / It won't vote for a server whose log is behind. The higher last term wins, and length breaks ties.
 }
 summary-sheet-roles = A follower that times out becomes a candidate. With a majority of the votes, it becomes the leader. Any server that sees a higher term becomes a follower.
 summary-sheet-logs = The leader S1 has three entries, S2 has two, and S3 has one. The first two entries are committed.

@@ -175,7 +175,7 @@ const SLICES: &[RuleExplanationCase] = &[
             deliver(run, 3, 2);
         },
         guard_description: "the vote on disk is for S1, so the server is still bound by that vote",
-        text_with_rule_on: "S3 restarts. It starts as a follower with what was on its disk: term 2, its vote for S1 and 1 log entry",
+        text_with_rule_on: "S3 restarts. It starts as a follower and recovers term 2, its vote for S1 and 1 log entry from its disk",
         violated_property: Some(Property::ElectionSafety),
     },
 ];

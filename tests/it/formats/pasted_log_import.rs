@@ -195,7 +195,7 @@ fn a_history_is_read_after_a_line_of_text_and_a_failed_write_is_named_as_a_sourc
         history::read(&text.replace(":ok, :f :write", ":fail, :f :write").replace('8', "7")).unwrap();
     let remarks: String = failed.remarks.iter().map(ToString::to_string).collect();
     assert!(
-        remarks.contains("The value 7 was read, but the only write with that value was reported as failed"),
+        remarks.contains("The value 7 was read, but every write with that value was reported as failed"),
         "{remarks}"
     );
 }

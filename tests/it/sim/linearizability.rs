@@ -131,7 +131,7 @@ fn a_failure_names_what_fits_nowhere_and_what_is_in_its_way() {
     assert_eq!(
         found.sentence,
         "C2's ‘get x’ (called at 4,000 µs, returned nothing at 5,250 µs) does not fit anywhere among the operations on ‘x’. \
-         In the longest valid order, C1's x = 1 (called at 2,000 µs, returned ‘OK’ at 3,500 µs) leaves the value at ‘1’."
+         In the longest valid order, the value after C1's x = 1 (called at 2,000 µs, returned ‘OK’ at 3,500 µs) is ‘1’."
     );
     let found = failure("2 x get 1 4000 5000");
     assert_eq!(found.operations.len(), 1);

@@ -348,7 +348,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
             "S1 answers C1's read immediately. It holds a lease, so it doesn't have to check that it is still the leader (D6.4.1).",
             "S1 answers C1's request ‘get x’ (local read) immediately from its own state, which may be stale. It has applied its log up to entry 3 (D6.4).",
             "S1's lease, or its attempt to get one, has expired. Without a lease, S1 answers reads with ReadIndex (D6.4.1).",
-            "S2 restarts. It starts as a follower with what was on its disk: term 2 and 3 log entries. Since a leader may still hold a lease, it will deny vote requests for one minimum election timeout (D3.8, D6.4.1).",
+            "S2 restarts. It starts as a follower and recovers term 2 and 3 log entries from its disk. Since a leader may still hold a lease, it will deny vote requests for one minimum election timeout (D3.8, D6.4.1).",
         ],
     },
     ExpectedSentencesCase {
