@@ -1,6 +1,6 @@
 // The command `run`: plays a file of commands, and tells its story.
 
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { listPresets, playScript, readText } from "../core.js";
 import { Mistake } from "./mistake.js";
 import { isSameFile, writeOutput } from "./output_file.js";
@@ -43,6 +43,9 @@ function printReport(text, out) {
 
 /** @param {string} path */
 function readScript(path) {
+  if (path !== "-" && !existsSync(path)) {
+    throw new Mistake(`${path}: there is no such file. To see a built-in example, open Examples on the page, or use the native program.`);
+  }
   const text = readText(readFileSync(path === "-" ? 0 : path), TEXT_MAX);
   if (text === undefined) throw new Mistake(`${path} is no text of at most ${TEXT_MAX} bytes.`);
   // As in the native program, a file that begins like JSON is a saved run.
