@@ -315,7 +315,7 @@ fn judgements_are_printed_as_json_with_the_orders() {
     assert_eq!((code, &line["verdict"]), (1, &"notLinearizable".into()));
     let y = serde_json::json!([{ "key": "y", "order": [], "fitsNowhere": [4], "bound": null }]);
     assert_eq!(line["keys"], y);
-    assert!(line["sentence"].as_str().unwrap().contains("produces ‘3’"), "{line}");
+    assert!(line["sentence"].as_str().unwrap().contains("cannot produce ‘3’"), "{line}");
     let (code, line) = judged(&history("null"), &["--steps", "1"]);
     assert_eq!((code, &line["verdict"], &line["keysJudged"]), (3, &"undecided".into(), &1.into()));
     assert_eq!((&line["keys"][0]["key"], &line["keys"][0]["bound"]), (&"x".into(), &"steps".into()));

@@ -64,7 +64,7 @@ fn a_literal_start_keeps_its_violation_and_gets_the_blame() {
     let lesson = wavetank::learn::lesson::parse(&write("S1:L2 12 / S2:F2 1 / S3:F1 1")).unwrap();
     let out = expect_exit(&["lesson", "check", &path], 0);
     assert!(out.contains("Election Safety is violated here even with all rules on"), "{out}");
-    write(out.lines().find_map(|line| line.split_once("Write: ")).unwrap().1);
+    write(out.lines().find_map(|line| line.split_once("Replace the state with: ")).unwrap().1);
     assert_eq!(expect_exit(&["lesson", "check", &path], 0), format!("{path}: good\n"));
 
     let link = RunDocument::of(lesson.opening(0).unwrap().recording()).to_link().unwrap();

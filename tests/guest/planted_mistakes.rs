@@ -215,7 +215,7 @@ mod slow {
             let notes = outcome.notes.clone();
             passed_steps(&format!("{name}, {style:?}"), outcome);
             let note = notes.iter().find(|note| note.check == checks[0]).expect(name);
-            assert_eq!(note.cost.contains("safe only among"), name == "commitsUpToOwnLength");
+            assert_eq!(note.cost.contains("safe only if every leader"), name == "commitsUpToOwnLength");
             let suite = GuestTestSuite::new(&start, LIMIT, 1).strict().stopping_early();
             let strict = play_until(&suite, *own, 0, |it| fails_with(it, checks));
             assert_eq!(strict.failure.expect(name).verdict.check, checks[0], "{name}, {style:?}");

@@ -91,7 +91,7 @@ act-add-voter-hint = Start { $server } and ask the leader to add it as a voter (
 act-add-learner = Add { $server } as non-voting member
 act-add-learner-hint = Start { $server } and ask the leader to add it as a non-voting member, also called a learner (D4.2.1)
 act-leave = Leave joint consensus
-act-leave-hint = Ask the leader to append the new configuration; from then on, only the new majority counts (§6)
+act-leave-hint = Ask the leader to append the new configuration; from then on, only the new voters count (§6)
 act-make-leader = Make leader
 act-make-leader-hint = Ask the leader to bring this server's log up to date and then transfer leadership to it (D3.10)
 act-make-leader-key = Transfer leadership to the selected server
@@ -149,7 +149,7 @@ act-ask-server-hint = Make the client try { $server } first, whether or not it i
 act-write-here = Write here
 act-write-here-hint = Make this server's client send the write that you typed in the field
 act-read-here = Read here
-act-read-here-hint = Make this server's client read a key through Raft: the key in the field, or else the key that was written last
+act-read-here-hint = Make this server's client read a key through Raft; it reads the key in the field, or else the last key written
 act-read-memory = Read without Raft
 act-read-memory-hint = Make this server answer a read without asking the others, so the value may be stale
 act-not-a-write = The field contains a read. Press ‘Read here’, or type a write such as x = 1.
@@ -205,7 +205,7 @@ act-wipe-hint = { $outside ->
 act-honest-disk = Make disk honest
 act-honest-disk-hint = Make this disk finish the writes it has already reported, and report new ones only once they are complete
 act-lying-disk = Make disk lie ⚠
-act-lying-disk-hint = Make this disk report writes as complete before they are; this is outside Raft's fault model, so any property may be violated (D3.8)
+act-lying-disk-hint = Make this disk report writes as complete before they finish; this is outside Raft's fault model, so any property may be violated (D3.8)
 
 ## Messages and links
 
@@ -243,7 +243,7 @@ act-diagram-key = Switch between Messages and Logs
 act-timeline-hint = Expand the time bar to show each server's role and term over the whole run
 act-replication-scenario-key = Open RaftScope's log replication scenario
 act-reset = Start over
-act-start-over-hint = Start again from the beginning, with a new seed unless you chose this one
+act-start-over-hint = Start again from the beginning, with a new seed unless you chose the seed yourself
 act-reset-hint = Start this run again from the beginning, with the same seed ({ $seed })
 act-new-seed = New run
 act-new-seed-hint = Start a new run with a new seed, which changes timeouts and delays

@@ -274,13 +274,13 @@ deed-links-left = { $some ->
    *[no] No links remain
 }
 deed-stepped-down = It is now a follower in the same term
-deed-wiped-same = The server returns under its old name with no memory of its votes or entries, which is outside Raft's fault model
+deed-wiped-same = The server returns under its old name with no memory of its votes or entries. This is outside Raft's fault model
 deed-wiped-other = { $server } cannot return. Another server starts with an empty disk and a new name, and waits to be added
 deed-disk-unknown = The disk is honest and has the default speed
 deed-disk-slow = Each write now takes { $time }. Anything that depends on this disk is delayed by that much, but a leader may be able to commit using the other servers' disks
 deed-disk-usual = The disk has the default speed again
-deed-disk-lies = The disk now reports writes as complete before they are, which is outside Raft's fault model, so no property is guaranteed
-deed-disk-honest = The disk no longer reports writes as complete before they are
+deed-disk-lies = The disk now reports writes as complete before they have finished. This is outside Raft's fault model, so no property is guaranteed
+deed-disk-honest = The disk no longer reports writes as complete before they have finished
 deed-proposed = { $sent ->
     [yes] It is entry { $index } (term { $term }), and { $server } sends it to { $to }
    *[no] It is entry { $index } (term { $term })
@@ -324,7 +324,7 @@ deed-keys = { $keys ->
     [one] the same key
    *[other] one of { $keys } keys
 }
-deed-keys-hot = { $keys } ({ $percent }% for k0)
+deed-keys-hot = { $keys } ({ $percent }% of requests use k0)
 deed-read-mode = { $mode ->
     [log] through the log
     [readIndex] by ReadIndex

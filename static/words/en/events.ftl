@@ -207,7 +207,7 @@ event-log-differs = { $lowered ->
    *[no] { $leader } ignores { $follower }'s rejection, which refers to an earlier AppendEntries or to an entry that { $follower } has already acknowledged
 }
 event-hint-short = { $follower } rejected { $leader }'s AppendEntries, so { $leader } lowers nextIndex for { $follower } and tries again. { $follower }'s hint was that it has no entries from index { $index } on
-event-hint-term = { $follower } rejected { $leader }'s AppendEntries, so { $leader } lowers nextIndex for { $follower } and tries again. { $follower }'s hint was that its entries from term { $term } begin at index { $index }, so { $leader } can go back to that index, or to just after its own entries from that term
+event-hint-term = { $follower } rejected { $leader }'s AppendEntries, so { $leader } lowers nextIndex for { $follower } and tries again. { $follower }'s hint was that its entries from term { $term } begin at index { $index }, so { $leader } can go back to that index. If { $leader } also has entries from that term, it can resume just after them
 event-append-rejected = { $leader } learns that { $follower } rejected its AppendEntries
 event-leads-no-more = { $follower }'s { $request } reply has no effect: { $leader } is no longer leader
 event-stale-refusal = { $follower } rejected a request from { $leader } because the request had a lower term. The rejection says nothing about { $follower }'s log

@@ -13,7 +13,7 @@ lab-commands-differ = State Machine Safety is violated. At { $at }, { $server } 
    *[no] { $by } has
 } applied { $first }
 lab-applied-out-of-order = At { $at }, { $server } applies index { $index }, but the next index should be { $next }{ $is_first ->
-    [yes] : the server has restarted, and the service hasn't received a snapshot or any commands since
+    [yes] : the server has restarted, and the service hasn't received a snapshot or any commands since then
    *[no] {""}
 }
 lab-applied-again = At { $at }, { $server } applies index { $index } again. It has already applied everything up to index { $last }
@@ -151,7 +151,7 @@ lab-obstacle-lock = it holds its lock while it waits
 lab-obstacle-late-reply = a handler waits before it replies
 lab-obstacle-negative-term = its terms begin below 0
 lab-obstacle-term = GetState's term differs from the field that Wavetank reads as currentTerm. Name the right field with --field currentTerm=PATH
-lab-obstacle-applied = its { $field } does not fit the entries that it applies. Name the right field with --field { $field }=PATH
+lab-obstacle-applied = its { $field } is inconsistent with the entries that it applies. Name the right field with --field { $field }=PATH
 
 ## Fields that can't be read
 
@@ -168,4 +168,4 @@ lab-unchecked = The rules that need { $fields ->
     [Votes] votedFor or voteGranted
     [LastEntry] lastLogIndex or lastLogTerm
    *[Replication] commitIndex or the fields of AppendEntries
-} are not checked. Either there is a bug or a field doesn't mean what it does in Figure 2, because a run without faults gave this result: { $finding }.
+} are not checked. Either there is a bug, or a field doesn't have the same meaning as in Figure 2. A run without faults gave this result: { $finding }.

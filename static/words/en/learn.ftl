@@ -9,7 +9,7 @@ lesson-no-title = A lesson begins with its title, such as “# Votes and terms�
 lesson-no-minutes = The duration is missing. Write a line such as “minutes: 5” below the title.
 lesson-other-format = This version reads lessons with “format: 3”, with “format: 2” or without a format line, but it can't read format { $found }.
 lesson-needs-format = “{ $word }:” needs the line “format: 3” below the title.
-lesson-control-waits = The commands of a button or slider take no time, so they can't wait. To let time run afterwards, end them with “; play”.
+lesson-control-waits = The commands of a button or slider take no time, so they can't wait. To let time run afterwards, end the commands with “; play”.
 lesson-play-not-alone = A step with a “play” block can't also have a question, goal or solution. Use “---” to split the step.
 overlap-given-usage = A “majorities” block needs one line such as “given: copies of 2 of term 3” or “given: votes for S1 in term 2”.
 overlap-pick-usage = A “majorities” block needs one line such as “pick: voters for S5” or “pick: survivors”.
@@ -22,7 +22,7 @@ lesson-inserted-number = Inserted steps are numbered after all the other steps, 
 lesson-focus-unknown = “focus:” names { $server }, but this step has no such server.
 lesson-inside-unknown = “show:” names { $server }, but this step has no such server.
 lesson-two-views = “{ $one }” and “{ $other }” belong to different views, and a step can open with only one view. Remove one of them.
-lesson-missing-votes = Some votes are missing from this start, so a term could get a second leader. Write: { $state }
+lesson-missing-votes = Some votes are missing from this starting state, so two leaders could be elected in the same term. Replace the state with: { $state }
 lesson-violated-anyway = { $property } is violated here even with all rules on. { $blame }
 lesson-focus-hides = This solution delivers one of { $server }'s messages, which “focus:” hides. Add { $server } to the “focus:” line.
 overlap-stated-answers = In a step with a “majorities” block, mark the answers with “[x]” and “[ ]”. Conditions and numbers can't refer to the cluster in such a step.
@@ -60,8 +60,8 @@ lesson-block-as-code = This block is shown as code. { $meant ->
     [majorities] A “majorities” block needs exactly that name, as well as the lines “given:” and “pick:”.
    *[other] A “{ $meant }” block needs exactly that name, as well as “format: 3” below the title.
 } To keep the block as code, name it “text”.
-lesson-applies-first = This line applies from the beginning, before the commands above it. { $movable ->
-    [yes] Move it up, or use “format: 3” to make it apply where it is written.
+lesson-applies-first = This line takes effect at the beginning, before the commands above it run. { $movable ->
+    [yes] Move it up, or use “format: 3” to make it take effect where it is written.
    *[no] Move it up.
 }
 lesson-other-count = This line has no effect because a later line sets the number of servers to { $servers }.
@@ -70,8 +70,8 @@ lesson-idle-command = { $manual ->
    *[no] This command changes nothing here. Remove it.
 }
 lesson-no-inserted = In format 3, steps are numbered in the order in which they appear. Remove “inserted:”.
-lesson-other-write = This lesson sets the key “{ $key }” to “{ $value }”, but a file or the console would set “{ $other }” to “{ $instead }”. { $advice }
-lesson-other-reading = A file or the console would read this line differently from the way this lesson reads it. { $advice }
+lesson-other-write = This lesson sets the key “{ $key }” to “{ $value }”, but in a script file or the console, the same line would set “{ $other }” to “{ $instead }”. { $advice }
+lesson-other-reading = This line would mean something different in a script file or the console. { $advice }
 lesson-read-alike = { $proposal ->
     [yes] A proposal without “=”, such as “propose S1 x 5”, means the same thing everywhere.
    *[no] A line means the same thing everywhere if it begins in lower case and its comment is on a line of its own.
@@ -100,7 +100,7 @@ text-not-rendered = “{ $found }” is not rendered. { $kind ->
 }
 text-no-link = “{ $found }” does not become a link. Write a web address with https://, an address on this page such as ?lesson=votes, or a path relative to this file such as slides.pdf.
 text-other-rule = The rule { $rule } doesn't have a line in Figure 2 to point at. Link to a run that fails without the rule, as in [words](?show={ $rule }), or leave out the link.
-lesson-stray-mark = This line, or a line that continues it, contains a mark such as “[x]” or a “::”, which students would see. Begin each answer with “- ” and each goal with “goal: ”, or put such text between backticks.
+lesson-stray-mark = This line, or a line that continues it, contains “::” or a mark such as “[x]”, which students would see. Begin each answer with “- ” and each goal with “goal: ”, or put such text between backticks.
 lesson-commands-as-code = This block is shown to students as code, but it holds only commands. To run them, name the block “start”, “then”, “play”, “solution” or “wrong”. To keep the block as code, name it “text”.
 lesson-or-text = { $what } If this line is text, put a backslash before its colon.
 lesson-idle-value = “values:” has no effect for entry { $index } from term { $term } because no server gets that entry.
@@ -137,14 +137,14 @@ lesson-number-out-of-range = The answer to this question is not between 0 and { 
 lesson-too-many-choices = With “select: all”, a question can have at most { $most } answers.
 lesson-wrong-order = “order:” has to name each of the { $choices } answers of this question once, by its number, as in “order: 2, 1”.
 lesson-no-points = “points” takes a whole number from 0 to { $most }, not “{ $found }”.
-lesson-points-for-nothing = Put “points:” below the question or the goals that earn them.
-lesson-reachability-unknown = “reachable” and “impossible” need a “start” block with a state whose reachability is known without a search.
-lesson-text-after-reason = Students don't get text that follows “because:”. If this text is meant for them, move it above “ask:”. If it explains the answer, join it to the reason.
-lesson-needs-solution = This step continues from an earlier step's solution, which students don't get. Give this step a “start” block.
-lesson-needs-tools = Students don't get this solution, and without it the step wouldn't allow the solution's commands. Add the tools for those commands to “tools:”. Note that rules can't be turned on or off in an assignment.
+lesson-points-for-nothing = Put “points:” below the question or the goals that the points are for.
+lesson-reachability-unknown = “reachable” and “impossible” need a “start” block with a state that is known, without a search, to be reachable or impossible.
+lesson-text-after-reason = Text that follows “because:” is left out of the students' copy. If students should see this text, move it above “ask:”. If it explains the answer, join it to the reason.
+lesson-needs-solution = This step continues from an earlier step's solution, which is left out of the students' copy. Give this step a “start” block.
+lesson-needs-tools = The students' copy leaves out this solution, so the step wouldn't offer the tools for the solution's commands. Add those tools to “tools:”. Note that rules can't be turned on or off in an assignment.
 lesson-fate-unknown = It is not known here whether entries are safe, open or doomed.
 lesson-second-question = A step can ask only one question. Put “---” between the two questions.
-lesson-choice-without-question = This answer has no question. Write “ask: ” and the question above it.
+lesson-choice-without-question = This answer has no question. Above the answer, write “ask: ” followed by the question.
 lesson-reply-without-choice = Put a reply below the answer that it belongs to.
 lesson-reason-without-question = “because: ” belongs to a question, but this step has no question above it.
 lesson-event-without-question = “then” is the event that a question is about, but this step has no question above it.
@@ -175,10 +175,10 @@ lesson-never = This did not become true within 60 s or 200,000 events: { $goal }
 
 lesson-goal-from-the-start = This goal is reached before the student has done anything.
 lesson-goal-missed = This solution does not reach the goal on line { $line }: { $goal }.
-lesson-goals-apart = This solution reaches every goal, but the goals never all hold at the same time. Write once(…) around a condition that only has to have been true.
-lesson-solution-called-wrong = The solution on line { $line } would get this reply.
+lesson-goals-apart = This solution reaches every goal, but the goals never all hold at the same time. If a condition only needs to have been true at some point, put once(…) around it.
+lesson-solution-called-wrong = The solution on line { $line } would trigger this reply, which is meant for a wrong attempt.
 lesson-wrong-way-leads-there = This “wrong” block reaches all goals.
-lesson-reply-never-given = No “wrong” block leads to this reply, so nothing shows that the reply is ever given. Add a “wrong” block that leads to it.
+lesson-reply-never-given = No “wrong” block leads to this reply, so there is no evidence that a student can ever see it. Add a “wrong” block that leads to the reply.
 lesson-right-answers = { $count ->
     [0] No answer to this question is right.
    *[other] More than one answer to this question is right: lines { $lines }. To accept any one of them, add “select: any”. To ask for all of them, add “select: all”.
@@ -408,7 +408,7 @@ learn-group-claim = { $group ->
     [puzzles] Put the rules to the test.
    *[earlier] Newer lessons have replaced these, but your work in them is kept.
 }
-learn-kept = Your progress is stored in this browser, which may delete it if you stay away for a long time.
+learn-kept = Your progress is stored in this browser, which may delete it if you don't visit this site for a long time.
 learn-save = Save as file
 learn-load = Load
 student-current = This is the work of { $name }.
@@ -429,7 +429,7 @@ student-remove-confirm = Remove
 student-removed = Your work was removed from this browser.
 student-not-removed = This browser could not complete the removal, so some work may remain. Close all tabs of this site.
 student-cancel = Cancel
-learn-loaded = The work in this file was added, and your existing answers and code were kept. Where the file's code differs from yours, the file's code was saved as an earlier version.
+learn-loaded = The work in this file was added, and your existing answers and code were kept. Any code in the file that differs from yours was saved as an earlier version.
 learn-no-record = This file contains no lesson progress because it is { $kind }. Choose a file that was saved from the “Learn” tab.
 learn-record-damaged = This lesson progress file is damaged ({ $why }). Save it again.
 learn-record-unread = Some of your saved work cannot be read by this version of the page. That work is kept unchanged. Reload the page to get the latest version.
@@ -481,7 +481,7 @@ returned-no-work = Your teacher has returned this assignment, but this browser d
 returned-open = { $count ->
     [one] One item is
    *[other] { $count } items are
-} not counted here because your teacher decides on the points.
+} not counted here because your teacher will decide how many points to award.
 returned-result = { $result ->
     [right] right
     [wrong] wrong
@@ -497,9 +497,9 @@ returned-item = { $result ->
     [wrong] Your answer earned no points.
     [solved] Your solution earned { $points }.
     [unsolved] You did not solve this task. You can try it now, but it won't earn any points.
-    [excused] Your teacher has excused you from this step and given you its { $points }.
+    [excused] Your teacher has excused you from this step and awarded you { $points } for it.
     [outdated] Your earlier work doesn't apply to this version, so it earned no points.
-    [uncertain] This step was changed after you worked on it, so your teacher decides on its points.
+    [uncertain] This step was changed after you worked on it, so your teacher will decide how many points it earns.
    *[blank] You gave no answer.
 }
 returned-results = Results
@@ -508,7 +508,7 @@ returned-yours = Your answer
 ## The laboratory
 
 lab-name = The laboratory
-lab-about = Each experiment turns off one or two rules of Raft and tells you only what is at risk, which is either a property or the cluster's availability. Cause that failure, and then find out which rule would have stopped you.
+lab-about = Each experiment turns off one or two rules of Raft and tells you only what can fail: either a property or the cluster's availability. Cause that failure, and then find out which rule would have stopped you.
 lab-featured = { $number ->
     [1] Elect two leaders in one term
     [2] Make use of a late message
@@ -534,7 +534,7 @@ lab-task = { $count ->
 lab-availability = Availability
 lab-task-availability = One rule of Raft is off in this cluster. Without that rule, the cluster can become unavailable, although no property is reported as violated.
 lab-how = { $manual ->
-    [yes] Time stands still, so you can either fire timers and deliver messages yourself or let time run.
+    [yes] Time is stopped. You can fire timers and deliver messages yourself, or you can let time run.
    *[no] Press Play to start the clock.
 }
 lab-how-disks = While time is stopped, every disk write finishes immediately. To act during a write, press “Let time run” under “More” and then step from one event to the next.
@@ -630,7 +630,7 @@ quiz-exists-why = A follower may be missing some of the leader's entries, and it
 quiz-exists-run = From an empty cluster to that state
 quiz-safe = Can [entry { $index } in { $server }'s log]({ $server }:{ $index }) still be lost? Servers may crash and restart, but they keep their disks.
 quiz-safe-why = { $lost ->
-    [yes] A server that doesn't have this entry either is the leader or can still be elected, and a leader overwrites entries that conflict with its own (§5.3, §5.4).
+    [yes] A server without this entry is already the leader or can still be elected, and a leader overwrites entries that conflict with its own (§5.3, §5.4).
    *[no] No server without this entry can win an election, so every future leader will have the entry (§5.4).
 }
 quiz-safe-run = Entry { $index } is overwritten
@@ -650,7 +650,7 @@ quiz-append-why = A follower first checks the leader's term. It then checks whet
 ## Events to be put in order
 
 sort-title = Put events in order
-sort-about = Put six of these events in an order in which they can happen, and leave out the one that can't.
+sort-about = Put six of these events in a possible order, and leave out the one event that can't happen.
 sort-task = Nothing else may happen in between. There may be more than one right order.
 sort-command = A client's command reaches { $leader }, which appends it as entry { $index } (term { $term })
 sort-right = { $others ->
@@ -679,7 +679,7 @@ sort-watch = Watch it happen
 
 ## The study's topics
 
-study-about = Compare yourself with 43 students who had watched an hour of video about Raft. The questions are our own, but they cover the same topics as those students' test.
+study-about = Compare yourself with 43 students who had watched an hour of video about Raft. The questions are our own, but they cover the same topics as the test that those students took.
 study-column = { $column ->
     [students] Students
     [before] You, before

@@ -168,15 +168,15 @@ property-reply-impossible = { $more ->
     [one] { $request } returned { $output }{ $when }, which no order of the operations can explain. At that point, { $key } could be { $either }, or one other value.
    *[other] { $request } returned { $output }{ $when }, which no order of the operations can explain. At that point, { $key } could be { $either }, or one of { $more } other values.
 }
-property-reply-against-others = { $request } returned { $output }{ $when }, but earlier replies to other clients only allow { $seen }.
+property-reply-against-others = { $request } returned { $output }{ $when }, but given the earlier replies to other clients, it could only have returned { $seen }.
 
 # Linearizability of a history from a file.
 property-operation-of = { $client }'s { $op }
 property-operation-done = { $op } (called at { $call }, returned { $answer } at { $ret })
 property-operation-open = { $op } (called at { $call }, never returned)
-property-value-impossible = { $operation } does not fit anywhere among the operations on ‘{ $key }’. No order of the operations that began before it returned produces { $value }.
+property-value-impossible = { $operation } does not fit anywhere among the operations on ‘{ $key }’. The operations that began before it returned cannot produce { $value } in any order.
 property-no-place-after = { $operation } does not fit anywhere among the operations on ‘{ $key }’. In the longest valid order, the value after { $before } is { $value }.
-property-no-place = { $operation } does not fit anywhere among the operations on ‘{ $key }’. In the longest valid order, the value before it is { $value }.
+property-no-place = { $operation } does not fit anywhere among the operations on ‘{ $key }’. In the longest valid order, the value before this operation is { $value }.
 
 # Replies of the key-value store, and the one operation that has no short form.
 kv-open-session = open a session
@@ -258,7 +258,7 @@ goal-no-result = the result must be waiting, done, failed, unknown or none; to t
 goal-guest-values = ‘value’, ‘result’ and ‘read’ are not available in a run that uses your own servers
 goal-search-clients = a search has no keys and no clients, so it cannot use ‘{ $word }(…)’
 goal-search-leader = a search does not track which leader a server follows, so it cannot use ‘leader(…)’
-goal-search-fate = ‘{ $word }(…)’ is about the future, which a search cannot ask about
+goal-search-fate = ‘{ $word }(…)’ depends on the future, so a search cannot use it
 goal-number-of-past = a numeric expression cannot use ‘once’ or ‘lost’
 goal-search-property = a search only checks the properties of Figure 3, and { $property } is not one of them
 

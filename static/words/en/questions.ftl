@@ -131,7 +131,7 @@ answer-if-asked = If { $candidate } asked now, { $vote }.
 answer-cannot-ask = No vote is possible now: { $why }.
 
 answer-other-leads = { $server } is not the leader. { $leader } is the leader for term { $term }.
-answer-newer-leader = { $server } doesn't know yet that { $leader } is the leader for term { $term }, which is higher than its own. As soon as { $server } sees that term, it must step down (§5.1).
+answer-newer-leader = { $server } doesn't know yet that { $leader } is the leader for the higher term { $term }. As soon as { $server } sees that term, it must step down (§5.1).
 answer-is-candidate = { $none ->
     [yes] { $server } is a candidate in term { $term } and doesn't have any votes yet. It needs { $needed }.
    *[no] { $server } is a candidate in term { $term } (votes so far: { $voters }). It needs { $needed }.
@@ -280,7 +280,7 @@ answer-nothing-rejected = { $whole ->
 }
 answer-leader-goes-back = The leader then lowers nextIndex and retries until the consistency check passes.
 answer-leader-stuck = A leader would normally lower nextIndex and try again. However, { $server } has already acknowledged these entries, and { $leader } never resends entries up to matchIndex, so { $server } stays stuck until the next election.
-answer-nobody-sends = There is no leader to send anything to { $to }.
+answer-nobody-sends = There is no leader that could send anything to { $to }.
 answer-leader-itself = { $leader } is the leader and doesn't send messages to itself.
 answer-not-a-member = { $leader } doesn't send anything to { $to } because { $to } isn't in { $leader }'s configuration.
 answer-next-heartbeat = Next, { $leader } sends { $to } a heartbeat. nextIndex for { $to } is { $next }, and the leader's log { $last ->
@@ -382,7 +382,7 @@ answer-client-waits = { $client } sent { $op } at { $at }. { $asked ->
 answer-client-knows = { $outcome ->
     [done] After { $after }, { $client } learned that { $op } was carried out. The reply was { $output }.
     [failed] After { $after }, { $client } learned that { $op } was not carried out and never will be.
-   *[unknown] { $client } gave up after { $after } and doesn't know whether { $op } was carried out, because a server may have accepted an attempt that went unanswered.
+   *[unknown] { $client } gave up after { $after } and doesn't know whether { $op } was carried out, because a server may have accepted the request even though no reply arrived.
 }
 answer-command-in-log = { $committed ->
     [yes] The command is entry { $index } on { $servers }, and it is committed.

@@ -128,8 +128,8 @@ recording-without-rule = { $recording ->
     [dropStaleReplies] Two votes that S1 was granted in term 2 arrive while it is a candidate in term 3, and S1 counts them for term 3. The same two voters also elect S5 in term 3.
     [randomisedTimeouts] All servers time out at the same moment and vote for themselves. The same thing happens in every election.
     [voteTimerOnlyOnGrant] S1 can't win because its log is too short, but its fast clock makes it time out first. Each of its vote requests resets the election timers of the servers that could win.
-    [appendTimerOnlyCurrent] S1 is the leader for a term that has ended, but it doesn't find out. Its heartbeats keep S3, which could win, from starting an election.
-    [refuseStaleVoteRequest] Granting a vote to a request from a lower term has no effect, because the reply carries the voter's higher term and turns the candidate into a follower. If the candidate has already reached that higher term, it ignores the reply, which answers an outdated request.
+    [appendTimerOnlyCurrent] S1 is still the leader because it doesn't know that its term has ended. Its heartbeats keep S3, which could win, from starting an election.
+    [refuseStaleVoteRequest] Granting a vote request from a lower term has no effect, because the reply carries the voter's higher term and turns the candidate into a follower. If the candidate has already reached that higher term, it ignores the reply, which answers an outdated request.
     [oneVotePerTerm] S2 votes for both S1 and S3 in the same term.
     [voteKeptWithinTerm] S1 wins an election with the help of its own vote. It then steps down, forgets that vote and helps to elect S3 in the same term.
     [voteKeptWithinTerm-heard] S2 votes for S1 but forgets that vote when S1's first heartbeat arrives. When S3's request for the same term arrives late, S2 votes for S3 too.
@@ -137,10 +137,10 @@ recording-without-rule = { $recording ->
     [lastTermFirst] S3's log is longer than S2's, but its last entry is from a lower term. S2 votes for S3 even though S3 doesn't have S2's last entry, which is committed.
     [lengthBreaksTies] S2's and S3's logs end with the same term, but S3 doesn't have S2's last entry, which is committed. S2 votes for S3 anyway.
     [quorumOfAll] S1 and S5 are both isolated. Each of them wins an election with just its own vote because no other server answers.
-    [candidateStepsBack] S4 remains a candidate although S2 is the leader for the same term. S4 then learns from S2 that the cluster has shrunk from five servers to three. Its votes weren't a majority of five, but they are a majority of three.
+    [candidateStepsBack] S4 remains a candidate although S2 is the leader for the same term. S4 then learns from S2 that the cluster has shrunk from five servers to three. The votes that S4 collected weren't a majority of five servers, but they are a majority of three.
     [refuseStaleAppend] A delayed entry from term 2 replaces an entry that was committed in term 3.
-    [prevLogIndex] S2 has only one entry, but it appends the leader's fourth entry directly after that entry.
-    [prevLogTerm] S2 appends the leader's fourth entry even though the preceding entry is from a different term in each of the two logs.
+    [prevLogIndex] S2 has only one entry, but it appends the leader's fourth entry anyway, directly after the first.
+    [prevLogTerm] S2 appends the leader's fourth entry even though the two logs disagree about the term of the preceding entry.
     [heartbeatChecked] A heartbeat carries the leader's commitIndex to S2, which then commits an entry that no other server has.
     [deleteConflicts] S2 keeps its second entry even though it conflicts with the leader's. S2 then appends the leader's third entry after the conflicting entry.
     [truncateOnlyOnConflict] Two requests arrive out of order. Because the delayed request carries fewer entries, S2 deletes an entry that it has already acknowledged.
@@ -148,7 +148,7 @@ recording-without-rule = { $recording ->
     [commitUpToLastNew] S1 sends S2 a heartbeat while S1's entries are still waiting to be sent. The two logs agree only on the first entry, but S2 also commits its own second entry.
     [commitUpToLastNew-lateReply] S1 processes a delayed rejection from term 2 and lowers nextIndex too far. Its next request doesn't reach as far as S2's own last entry, but S2 commits that entry anyway.
     [matchFromRequest] S2 acknowledges a heartbeat, and S1 wrongly concludes that S2 also has an entry that S1 appended after it sent the heartbeat.
-    [leaderCountsSelfWhenDurable] S3 commits an entry that is only on S2's disk. S3 crashes before the entry reaches its own disk and then helps to elect S1.
+    [leaderCountsSelfWhenDurable] S3 commits an entry that so far only S2 has written to disk. S3 crashes before it has written its own copy, and it later helps to elect S1.
     [commitAfterQuorum] S1 commits an entry that no other server has, and S2 is elected without that entry.
     [commitOnlyCurrentTerm] As in Figure 8, S1 becomes the leader again in a higher term, counts three copies of its entry from term 2 and commits the entry. S5, whose last entry is from term 3, is then elected without the committed entry.
     [replyAfterFsync] S2 acknowledges an entry but crashes before the entry is on disk. S2 then helps to elect S3, which doesn't have the entry.
@@ -160,14 +160,14 @@ recording-without-rule = { $recording ->
     [checksumEndsLog] S2 loses power while writing an entry. After restarting, it treats the fragment as a complete entry and applies something that no other server applies.
     [freshIdentity] S2 is one of the two servers that have a committed entry. It loses its disk, returns under its old name and helps to elect S3, which doesn't have the entry.
     [preVote] S3 can send messages but can't receive any. It starts one election after another, and each new term forces a leader to step down, even though that leader could serve all the other servers.
-    [checkQuorum] The other servers receive S1's messages, but S1 doesn't receive theirs. S1 can't commit anything, and its heartbeats keep the others from electing a leader that could.
+    [checkQuorum] The other servers receive S1's messages, but S1 doesn't receive theirs. S1 can't commit anything, and its heartbeats keep the others from electing a working leader.
     [stickiness] S4 doesn't know that it has been removed. It starts one election after another, and each new term forces a leader to step down, even though that leader could serve the whole cluster.
     [transferWaitsForCatchUp] S3 is asked to take over while it is still missing ten entries. It starts an election, but the other servers have to deny their votes.
     [configurationOnAppend] After two configuration changes, S2 restarts and uses the old configuration of three servers. S2 wins with two of those three votes, while S4 wins with three votes out of five.
     [oneChangeAtATime] S1 adds S4 and S5 at the same time and is elected by three of the five servers. Two of the three original servers don't know about either change, and they elect S2.
     [changeAfterOwnTermCommit] This is the bug that was found in 2015. In a cluster of four servers, S1 adds a server, and S2 removes a server in a different term. The two new configurations have majorities with no server in common.
     [jointPhase] The cluster grows from three servers to five in one step. Three of the five servers elect S1, while two of the three original servers elect S2.
-    [learnersNotCounted] S1 commits an entry that only S1 and the non-voting member S4 have. S2 and S3 then elect a leader without that entry.
+    [learnersNotCounted] S1 commits an entry that is stored only on S1 and on the non-voting member S4. S2 and S3 then elect a leader that doesn't have the entry.
     [learnersCatchUpFirst] S4 becomes a voter while its log is still empty and S3 is down. Nothing can be committed until S4 has received the whole log.
     [leaderOutsideNotCounted] S1 has removed itself from the cluster but still counts its own copy of an entry. The only other copy is on S2, so S3 and S4 can then elect a leader that doesn't have the entry.
     [removedLeaderStepsDownAfterCommit] S1 removes itself and steps down before S2 has received the change. S1 is then shut down, and S2 waits forever for S1's vote.
@@ -452,7 +452,7 @@ why-refusal = { $rule ->
     [configurationOnAppend] so the server uses the latest configuration
     [oneChangeAtATime] so the next change has to wait
     [changeAfterOwnTermCommit] so the leader may not change the configuration yet
-    [jointPhase] so majorities of both the old and the new voters are required in between
+    [jointPhase] so majorities of both the old and the new voters are required during the transition
     [learnersNotCounted] but those members have no vote and are not counted
     [leaderOutsideNotCounted] but the leader is not a voter and does not count itself
     [learnersCatchUpFirst] { $left ->
@@ -468,7 +468,7 @@ why-refusal = { $rule ->
     [sessionsLate] so the command arrived too late and is not applied
     [sessions] so the command is not applied, because it may have been applied before
     [readConfirmed] so the read waits, because another server may be the leader by now
-    [readAfterOwnTermCommit] so the read waits, because more entries may be committed than the leader knows about
+    [readAfterOwnTermCommit] so the read waits, because there may be committed entries that the leader doesn't know about
     [leaseBoundedByDrift] so the shorter duration applies
     [leaseGivenUpOnTransfer] so its lease is no longer valid
     [leaseNeedsStickiness] so the lease is not used
@@ -534,7 +534,7 @@ why-anyway = { $rule ->
     [sessionsLate] so the command is applied although it arrived too late
     [sessions] so the command is applied without a session
     [readConfirmed] so the read is answered immediately, although another server may be the leader by now
-    [readAfterOwnTermCommit] so the read uses the current commitIndex, although more entries may be committed than the leader knows about
+    [readAfterOwnTermCommit] so the read uses the current commitIndex, although there may be committed entries that the leader doesn't know about
     [leaseBoundedByDrift] so the longer duration applies, although other clocks may run faster
     [leaseGivenUpOnTransfer] so the leader relies on its lease anyway
     [leaseNeedsStickiness] so the lease may be used, although another leader may have been elected

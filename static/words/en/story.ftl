@@ -158,7 +158,7 @@ story-twin = { $entry } (entry { $index } from term { $term })
 ## Clients. $read is "x = 1", or story-absent.
 
 story-crosses = { $client } crosses the partition and asks { $to }
-story-no-side = Unlike a server's own client, it can reach both sides of the partition
+story-no-side = Unlike a server's own client, this client can reach both sides of the partition
 story-reads-memory = { $server } answers { $command } from its own memory
 story-may-be-stale = It doesn't check with any other server, so the value may be stale
 story-read-confirmed = { $server } answers the read: a majority confirms that it is still leader
@@ -303,8 +303,8 @@ story-not-elected = { $pre ->
 }
 story-no-candidate = { $candidate } is not elected and ends up as a follower
 story-nothing-new = { $count ->
-    [one] { $servers } hears from { $leader } but gets no new entry
-   *[other] { $servers } hear from { $leader } but get no new entry
+    [one] { $servers } hears from { $leader } but gets no new entries
+   *[other] { $servers } hear from { $leader } but get no new entries
 }
 story-uncommitted = { $why ->
     [minority] { $leader } cannot commit { $entry }: it is on only { $share }

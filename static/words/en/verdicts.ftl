@@ -32,7 +32,7 @@ verdict-hint-extension = { $extension ->
     [Protocol] in the answer to `hello`
    *[other] in your class
 }
-verdict-late-acceptance = { $server } accepted { $to }'s { $kind } in a later step, although it had not acted on the request when it arrived. A server may delay only its reply
+verdict-late-acceptance = { $server } accepted { $to }'s { $kind } in a later step, although it did not act when the request arrived. A server may delay its reply, but it has to act on the request immediately
 verdict-nobody = nobody
 verdict-role = { $role ->
     [Follower] a follower
@@ -68,7 +68,7 @@ verdict-vote-wrongly-granted = { $server } voted for { $from } in term { $term }
 verdict-vote-set-anyway = { $server } did not grant { $from }'s request because { $why }, but it set { -votedFor } to { $from } anyway
 verdict-why-later-term = it is already in term { $term }
 verdict-why-voted = it has already voted for { $other } in that term
-verdict-why-older-log = { $from }'s log is less up to date (it { $theirs }, while the voter's log { $own })
+verdict-why-older-log = { $from }'s log is less up to date ({ $from }'s log { $theirs }, while the voter's log { $own })
 verdict-vote-not-recorded = { $server } granted its vote to { $from } in term { $term }, but its { -votedFor } is { $vote }
 verdict-vote-withheld = { $server } { $refused ->
     [yes] denied
@@ -76,7 +76,7 @@ verdict-vote-withheld = { $server } { $refused ->
 } { $from }'s vote request in term { $term }, although it hasn't voted for anyone else in that term and { $from }'s log is at least as up to date as its own. The candidate's log { $theirs }, and the voter's log { $own }
 verdict-hint-old-vote = The vote for { $old } belongs to term { $term }. Clear { -votedFor } whenever the term increases
 verdict-hint-term-first = Compare the terms of the last entries before you compare the lengths of the logs
-verdict-vote-not-repeated = { $server } has already voted for { $from } in term { $term }, but it denied the same request when it arrived again. The first reply may have been lost
+verdict-vote-not-repeated = { $server } has already voted for { $from } in term { $term }, but it denied a second copy of the same request. The first reply may have been lost
 verdict-vote-changed = { $server } changed { -votedFor } from { $old } to { $new } within term { $term }
 verdict-vote-kept = { $server } kept { -votedFor } = { $old } from term { $before } in the new term { $term }
 verdict-vote-unasked = { $server } set { -votedFor } to { $new }, although { $new } did not ask for a vote in this step
@@ -173,7 +173,7 @@ verdict-office-given-up = { $server } was the leader for term { $term } but beca
 verdict-log-changed-unasked = { $server } changed its log from { $before } to { $after } as { $role }, although it did not receive an AppendEntries
 verdict-leader-changed-log = { $server } changed its log from { $before } to { $after }. A leader never deletes or changes an entry
 verdict-appended-wrong-term = { $server } appended entry { $index } with term { $term }, although it is the leader for term { $own }
-verdict-appended-unasked = { $server } appended entry { $index } with a command that it either had already appended or never received from a client while it was leader
+verdict-appended-unasked = { $server } appended entry { $index } with a command that it had already appended, or that no client sent to it while it was leader
 verdict-hint-no-op = If the entry is meant to be a no-op, its command must be null (None in Python)
 verdict-hint-forwarding = Wavetank does not support forwarding. A follower should ignore a command, and the client will then try another server
 verdict-next-not-raised = { $server } left { -nextIndex }[{ $peer }] at { $next }, although { $peer } has just acknowledged entry { $end }
@@ -200,13 +200,13 @@ verdict-next-for-old-refusal = { $server } lowered { -nextIndex }[{ $peer }] fro
 verdict-next-for-old-request = { $server } lowered { -nextIndex }[{ $peer }] from { $old } to { $next }, although the request that { $peer } rejected was from an earlier term
 verdict-commit-beyond-log = { $server } raised { -commitIndex } to { $commit }, although its log { $end }
 verdict-commit-without-majority = { $server } committed entry { $commit }, although in term { $term } the entry is known to be stored only on { $names } ({ $count } of { $servers } servers)
-verdict-commit-of-old-term = { $server } committed entry { $commit } from term { $old } by counting its copies, although the current term is { $term }. A leader may commit an entry in that way only if the entry is from its current term
+verdict-commit-of-old-term = { $server } committed entry { $commit } from term { $old } by counting its copies, although the current term is { $term }. A leader may count copies only for an entry from its current term
 verdict-sent-wrong-term = { $server } sent { $to } its { $kind } with term { $term }, although its { -currentTerm } is { $own }
 verdict-sent-wrong-last = { $server } sent { -lastLogIndex } { $last_index } and { -lastLogTerm } { $last_term }, although its log { $end }
 verdict-sent-without-office = { $server } sent AppendEntries to { $to }, although it is { $role }
 verdict-sent-wrong-previous = { $server } sent { $to } { -prevLogIndex } { $prev_index } with { -prevLogTerm } { $prev_term }, although its own log has term { $term } at index { $prev_index }
 verdict-sent-missing-previous = { $server } sent { $to } { -prevLogIndex } { $prev_index } with { -prevLogTerm } { $prev_term }, although its log { $end }
-verdict-sent-wrong-entries = { $server } sent { $to } entries that don't follow { -prevLogIndex } { $prev_index } in its own log. The entry that { $to } would store at index { $index } is not { $server }'s entry { $index }
+verdict-sent-wrong-entries = { $server } sent { $to } entries that differ from the ones after { -prevLogIndex } { $prev_index } in its own log. The entry that { $to } would store at index { $index } is not { $server }'s entry { $index }
 verdict-sent-wrong-commit = { $server } sent { $to } { -leaderCommit } { $leader_commit }, although its { -commitIndex } is { $commit }
 
 ## Starting and saving
@@ -314,7 +314,7 @@ verdict-invalid-answer = the answer is not valid: { $why }
 
 verdict-reply-call = To answer a request, call `{ $call }`. A handler's return value is not sent.
 verdict-servers-share = Your servers share data: one of them answers differently when it runs alone with the same inputs. All the servers run in one process, so keep separate variables for each server.
-verdict-sender-missing = Your server reads `{ $field }`, but it doesn't put the sender in that field when it sends its own { $kind }. Either send that field too, or read the input's `from`.
+verdict-sender-missing = Your server reads `{ $field }`, but it doesn't set that field to the sender when it sends its own { $kind }. Either send that field too, or read the input's `from`.
 verdict-ignored-types = Wavetank did not count messages of type { $types } as requests or replies. It recognises only { $known }.
 verdict-ignored-key = Wavetank ignored `{ $key }` in { $place }. Did you mean `{ $meant }`?
 verdict-ignored-keys = Wavetank ignored { $keys } in { $place }, where it recognises only { $known }.
@@ -487,7 +487,7 @@ verdict-cost = { $cost ->
     [LostWrite] A write can be lost after it has been confirmed to the client.
     [LogsDiffer] Servers can apply different commands at the same index.
     [NoLeader] The cluster can be left without a leader.
-    [LateLeader] A server that can't win can keep the others from starting an election.
+    [LateLeader] A server that has no chance of winning can keep the others from starting an election.
     [Elections] Unnecessary elections force a healthy leader to step down.
     [NoProgress] Clients wait forever.
     [Behind] A follower never catches up.
@@ -512,8 +512,8 @@ verdict-cost = { $cost ->
     [Crash] The server would crash here.
     [Nothing] This does no harm as long as no entry is applied twice.
     [LikeLostMessage] This does no more harm than a lost message.
-    [SafeAmongOwnKind] This is safe only among servers that always send all the remaining entries in their log. With a leader that sends fewer entries, servers can apply different commands at the same index.
-    [LaterElection] A candidate that can't win can delay the next successful election by one timeout each time it asks for votes.
+    [SafeAmongOwnKind] This is safe only if every leader always sends all the remaining entries in its log. With a leader that sends fewer entries, servers can apply different commands at the same index.
+    [LaterElection] Each time a candidate that can't win asks for votes, it can delay the next successful election by one timeout.
     [SameRivals] Two servers with nearly the same timeout can split the vote many times in a row.
     [EarlyElection] A follower can time out even though the leader is healthy, which causes an unnecessary election.
     [NoSingleServer] A cluster of one server makes no progress. Larger clusters are not affected.
@@ -559,7 +559,7 @@ verdict-rule = { $check ->
     [voteForSelf] A new candidate votes for itself and records that vote in { -votedFor }.
     [askAllServers] A new candidate asks every other server for its vote.
     [describeLastEntry] { -lastLogIndex } and { -lastLogTerm } describe the candidate's last entry. Both are 0 if its log is empty.
-    [quorumOfAll] A candidate needs votes from more than half of all the servers in the cluster, not just of those that answer.
+    [quorumOfAll] A candidate needs votes from a majority of all the servers in the cluster, not just a majority of those that answer.
     [countOnlyGranted] A reply counts as a vote only if { -voteGranted } is { -true }.
     [countVotesOnce] Each server's vote counts once, however often its reply arrives.
     [leadOnMajority] A candidate becomes leader as soon as it has a majority of the votes, including its own.
@@ -606,7 +606,7 @@ verdict-rule = { $check ->
     [applyInOrder] A server applies entries in log order, starting at index 1, without skipping any command.
     [raiseMatchIndex] When a follower accepts entries, the leader raises its { -matchIndex } and { -nextIndex } for that follower.
     [retryAfterMismatch] When a follower's log doesn't match, the leader lowers { -nextIndex } and tries again from there.
-    [sendNewEntries] A leader keeps sending each follower entries, starting at that follower's { -nextIndex }, until the follower has them all.
+    [sendNewEntries] A leader keeps sending entries to each follower, starting at that follower's { -nextIndex }, until the follower has them all.
     [commitOnMajority] Once a majority of the servers have an entry from the leader's current term, the leader raises { -commitIndex } to that entry's index.
     [applyCommitted] Every server applies all entries up to its { -commitIndex }.
     [property] Raft's guarantees must hold at every moment, no matter which servers crash or which messages are lost.
@@ -619,7 +619,7 @@ verdict-rule = { $check ->
     [heartbeatInterval] The interval between heartbeats is shorter than the shortest election timeout.
     [singleServer] A single server is a majority by itself, so it elects itself and commits entries without waiting for a reply.
     [deadlock] No goroutine may wait forever for a lock.
-    [endlessMessages] A server retries a request immediately only if the reply has changed what it needs to send.
+    [endlessMessages] A server should not retry a request immediately unless the reply has changed what the server needs to send.
     [restoreSnapshot] A snapshot that a server applies must hold the state at that snapshot's index.
     [startResult] Start reports whether the server is the leader, what its current term is, and at which index the command will be applied.
     [saveSnapshot] The saved snapshot covers everything before the saved log.
@@ -636,6 +636,6 @@ verdict-rule = { $check ->
     [slowBacktracking] A leader skips a whole term of conflicting entries in one step.
     [busyLoop] A loop that waits has to sleep or block.
     [timeoutInRange] The election timeout is between 50 and 5000 milliseconds.
-    [coverage] A stage passes only if its tests managed to put the server in every situation that they need to check.
+    [coverage] A stage passes only if its tests managed to put the server in every situation that the tests need to check.
    *[other] { $check }
 }

@@ -163,7 +163,7 @@ fn a_server_is_elected_while_its_own_removal_is_uncommitted() {
 #[test]
 fn a_replication_is_told_in_order_with_its_reasons() {
     let one = "elect S1; propose S1 x=1";
-    assert_told("elect S1; replicate S1 to S2", &[], "S2 hears from S1 but gets no new entry");
+    assert_told("elect S1; replicate S1 to S2", &[], "S2 hears from S1 but gets no new entries");
     assert_told(
         &format!("{one}; replicate S1 to S2"),
         &[],

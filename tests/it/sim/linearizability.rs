@@ -137,11 +137,11 @@ fn a_failure_names_what_fits_nowhere_and_what_is_in_its_way() {
     assert_eq!(found.operations.len(), 1);
     assert_eq!(
         found.sentence,
-        "C2's ‘get x’ (called at 4,000 µs, returned ‘1’ at 5,000 µs) does not fit anywhere among the operations on ‘x’. No order \
-         of the operations that began before it returned produces ‘1’."
+        "C2's ‘get x’ (called at 4,000 µs, returned ‘1’ at 5,000 µs) does not fit anywhere among the operations on ‘x’. The \
+         operations that began before it returned cannot produce ‘1’ in any order."
     );
     let found = failure("2 x incr 4000 5000 2");
-    assert!(found.sentence.ends_with("the value before it is nothing."), "{}", found.sentence);
+    assert!(found.sentence.ends_with("the value before this operation is nothing."), "{}", found.sentence);
 }
 
 /// Returns concurrent appends and two reads of their result, whose ending `last` may be right or wrong.

@@ -145,7 +145,7 @@ fn a_value_that_nothing_makes_is_refuted_at_once() {
             assert_eq!(failure.nowhere, [operations.len() - 1], "{name}");
             let sentence = &failure.sentence;
             assert!(
-                sentence.contains("No order of the operations that began before it returned produces"),
+                sentence.contains("The operations that began before it returned cannot produce"),
                 "{name}: {sentence}"
             );
             assert!(sentence.chars().count() < 700, "{name}: {sentence}");
@@ -157,7 +157,7 @@ fn a_value_that_nothing_makes_is_refuted_at_once() {
 fn what_is_made_only_after_it_was_read_is_refuted_at_once_and_what_is_made_in_time_is_not() {
     let refuted = |operations: &[HistoryOperation]| {
         matches!(judged(operations, LinearizabilityLimits::default()).verdict, LinearizabilityVerdict::No(failure)
-            if failure.sentence.contains("No order of the operations"))
+            if failure.sentence.contains("The operations that began"))
     };
     let value = |op: &dyn Fn(&str) -> Op, call_us| vec![unanswered(op("a"), call_us), get("a", 50)];
     type NamedOpBuilder<'a> = (&'a str, &'a dyn Fn(&str) -> Op);

@@ -20,7 +20,7 @@ fn the_errors_of_a_lesson_are_named() {
         ("goal: B :: violated(3)", "such as ElectionSafety"),
         ("goal: B :: log(S1) = 1.0", "‘1.0’ is not a log"),
         ("tools: deliver", "any of the tools for “timeout”"),
-        ("wrong: B :: term(S1) = 1", "The solution on line 14 would get this reply."),
+        ("wrong: B :: term(S1) = 1", "The solution on line 14 would trigger this reply"),
         ("wrong: B :: term(S2) = 1", "No “wrong” block leads to this reply"),
         ("```wrong\ntimeout S1\n```", "This “wrong” block reaches all goals."),
         ("```wrong\nwait 300000 events\n```", "at most 200,000 events"),

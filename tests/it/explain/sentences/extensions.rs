@@ -422,11 +422,11 @@ const STORIES: &[ExpectedSentencesCase] = &[
             "A checksum reveals an incomplete entry at the end of its log, so the server removes that entry (D3.8).",
             "S2's clock now runs 10.5% slow. Raft's safety does not depend on clocks, but leases do (D6.4.1).",
             "S2's clock now runs at normal speed (D6.4.1).",
-            "The settings of S3's disk change. The disk now reports writes as complete before they are, which is outside Raft's fault model, so no property is guaranteed (D3.8).",
-            "The settings of S3's disk change. The disk no longer reports writes as complete before they are (D3.8).",
+            "The settings of S3's disk change. The disk now reports writes as complete before they have finished. This is outside Raft's fault model, so no property is guaranteed (D3.8).",
+            "The settings of S3's disk change. The disk no longer reports writes as complete before they have finished (D3.8).",
             "The settings of S3's disk change. Each write now takes 100 ms to 200 ms. Anything that depends on this disk is delayed by that much, but a leader may be able to commit using the other servers' disks (D10.2.1).",
             "Cannot make each write to S3's disk take 100 ms to 200 ms: that is already the case.",
-            "The settings of S3's disk change. The disk has the default speed again. The disk now reports writes as complete before they are",
+            "The settings of S3's disk change. The disk has the default speed again. The disk now reports writes as complete before they have finished",
             "S3's disk stalls for 1.5 s. Anything that depends on a disk write has to wait, and the write is lost if the server crashes in the meantime (D3.8, D10.2.1).",
             "S4's disk is wiped. S4 cannot return. Another server starts with an empty disk and a new name, and waits to be added (D3.8, D4.1).",
             "Cannot restart S4: S4 has lost its disk",
@@ -462,7 +462,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
             later(run, 100);
         },
         expected: &[
-            "S3's disk is wiped. The server returns under its old name with no memory of its votes or entries, which is outside Raft's fault model. A rule is off here",
+            "S3's disk is wiped. The server returns under its old name with no memory of its votes or entries. This is outside Raft's fault model. A rule is off here",
             "S2 has written term 3 (but not yet its vote) to disk. It requests votes from",
         ],
     },

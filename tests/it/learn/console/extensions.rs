@@ -529,7 +529,7 @@ fn background_clients_are_set_to_work_shown_and_stopped() {
     let nothing = "There are no background clients. ‘workload 3 clients 50ms reads 50%’ starts three.";
     assert_eq!(answer(&mut run, "workload").unwrap(), nothing);
     let line = "workload 3 clients 50ms reads 50% increments 12.5% hot 80% mode readIndex";
-    let expected = "C2 to C4 each send a request for one of 5 keys (80% for k0) every 50 ms: 50% reads, 12.5% increments and 37.5% writes. Reads are answered by ReadIndex.";
+    let expected = "C2 to C4 each send a request for one of 5 keys (80% of requests use k0) every 50 ms: 50% reads, 12.5% increments and 37.5% writes. Reads are answered by ReadIndex.";
     assert_eq!(answer(&mut run, line).unwrap(), expected);
     assert_eq!(answer(&mut run, "workload").unwrap(), expected);
     assert_eq!(

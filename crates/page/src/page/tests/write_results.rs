@@ -113,7 +113,7 @@ fn the_cost_of_a_mistake_is_played_with_the_learners_own_server() {
     write.screen.show_cost(&read_failure(&write));
     write.answer();
     let page = write.render();
-    page.assert_says(".write-verdict", "Random faults led your own server to this");
+    page.assert_says(".write-verdict", "Random faults caused this failure in your own server");
     page.assert_says(".write-task.is-marks", "The marked lines ran on");
     assert!(page.has("[data-do=show-verdict]"));
 
