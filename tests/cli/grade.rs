@@ -32,7 +32,7 @@ fn a_folder_is_graded_and_what_cannot_be_is_named() {
         "=1+2           0 of 3    0 of 2     0 of 5    the file was edited after it was saved",
         "ada            0 of 3    0 of 2     0 of 5",
         "bob        not graded: the lesson ‘votes’ was not begun",
-        "dan        not graded: another version of the lesson ‘votes’ was done; grade against that version's file",
+        "dan        not graded: the work is on another version of the lesson ‘votes’; grade against that version's file",
         "eve            0 of 3    0 of 2     0 of 5",
         "cut        not graded: This lesson progress file is damaged (EOF while parsing a string at line 1 column 40). Save it again.",
     ] {

@@ -54,7 +54,7 @@ fn a_course_has_a_column_for_each_assignment_and_a_row_for_each_student() {
     ];
     assert_eq!((lines, table.code), (expected.map(String::from).into(), 0), "{}", table.err);
     assert!(
-        table.err.contains("Raft, stages 1-3 has no column: Code is graded on the page"),
+        table.err.contains("Raft, stages 1-3 has no column: Code is graded in the browser"),
         "{}",
         table.err
     );
@@ -138,7 +138,7 @@ fn a_course_that_cannot_be_graded_says_why() {
         ("c --address course/a/quiz.md", 2, "--address is for one lesson"),
         ("c --only practice", 2, "Choose from a/quiz.md (“Quiz”), b/quiz.md (“Quiz”) and 1-3 (“Raft"),
         ("c --only Quiz", 2, "“Quiz” fits several"),
-        ("c --only 1-3", 2, "Code is graded on the page"),
+        ("c --only 1-3", 2, "Code is graded in the browser"),
         ("lost --only Exam", 2, "gone.md (which can't be graded: Its file"),
         ("lost --only quiz", 0, ""),
         ("lost/quiz.md --only quiz", 2, "Give the course's folder"),
@@ -163,7 +163,7 @@ fn an_export_names_what_the_platform_would_skip_or_misread() {
     for (path, format, line, code, message) in [
         ("Ada_1_assignsubmission_file/w", "moodle", "Participant 1,Ada,0.00,-", 0, "Ada (1) has 0 points"),
         ("Team 1_7_assignsubmission_file/w", "moodle", "Identifier", 1, "“Team 1” looks like a team"),
-        ("ada_1_2_w", "canvas", "ada,1,,0", 0, "Canvas takes the 2026 in “Final Score (2026)”"),
+        ("ada_1_2_w", "canvas", "ada,1,,0", 0, "Canvas reads the 2026 in “Final Score (2026)”"),
         ("ada_1_2_w", "canvas", "ada,1,,0", 0, "“Final Score” is the name of one of its totals"),
         ("doe_jo101_question_2026_11_7_w", "canvas", "doe_jo,101,,0", 0, "If a name ends in a digit"),
         ("101_question_555_9001_w", "canvas", "101,101,,0", 0, "uploads to a quiz"),

@@ -161,9 +161,14 @@ fn mended_prose_keeps_the_marks_and_another_lesson_earns_none() {
     for (work, name, text, expected) in [
         (&own, "any.md", &mended, "1 of 2    1 of 1     2 of 3\n"),
         (&in_course, "week5.zh.md", &retitled, "1 of 2    1 of 1     2 of 3\n"),
-        (&old, "week5.md", &mended, "1 of 2    1 of 1     2 of 3    done with a differently worded lesson"),
-        (&own, "week5.md", &rekeyed, "not graded: another version"),
-        (&in_course, "week5.md", &rekeyed, "not graded: another version"),
+        (
+            &old,
+            "week5.md",
+            &mended,
+            "1 of 2    1 of 1     2 of 3    the work was done on a differently worded lesson",
+        ),
+        (&own, "week5.md", &rekeyed, "not graded: the work is on another version"),
+        (&in_course, "week5.md", &rekeyed, "not graded: the work is on another version"),
         (&old, "week5.md", &rekeyed, "not graded: the work is on a lesson other than"),
         (
             &own,
@@ -176,7 +181,7 @@ fn mended_prose_keeps_the_marks_and_another_lesson_earns_none() {
             &typed("built-in-votes.json"),
             "votes.md",
             &typed("adapted-votes.md"),
-            "not graded: another version",
+            "not graded: the work is on another version",
         ),
     ] {
         let output = wavetank(&[

@@ -56,7 +56,7 @@ fn two_quizzes_from_files_with_one_title_are_not_merged() {
     let work = write(&folder, "work.json", format!(r#"{{"lessons":[{}]}}"#, lessons.join(",")));
     assert_eq!(marks(&work, &write(&folder, "a.md", &texts[1]), &[]), ["1"]);
     let mended = write(&folder, "b.md", texts[1].replace("Three", "3"));
-    assert!(marks(&work, &mended, &[])[0].contains("different work on 2 lessons"));
+    assert!(marks(&work, &mended, &[])[0].contains("2 lessons have these steps"));
 }
 
 #[test]

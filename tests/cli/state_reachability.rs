@@ -131,7 +131,7 @@ fn a_search_says_which_terms_it_assumed_and_whether_they_can_occur() {
 
     let out = expect_exit(&[&search(possible)[..], &["--json"]].concat(), 0);
     let json: serde_json::Value = out.parse().unwrap();
-    let note = "These votes are assumed, since a term could otherwise get a second leader: S2 for S1.";
+    let note = "These votes are assumed, since otherwise a second leader could be elected in the same term: S2 for S1.";
     let start = serde_json::json!({"state": "S1:L3 113 / S2:F3 11 v1 / S3:F2 12", "notes": [note], "canOccur": true, "instead": null});
     assert_eq!(json["start"], start);
     assert_eq!(wavetank(&search("S1: 1 1\nS2: 1\nBob: 1 1")).code, 2);

@@ -48,7 +48,10 @@ fn a_search_from_a_typed_state_shows_the_votes_that_it_assumed() {
     assert!(out.starts_with("Not found") && out.contains("S2:F2 1 v1") && out.contains("assumed"), "{out}");
     for state in ["S1:L2 12 / S2:F2 1 v3 / S3:C2 1", "S1:L2 12 / S2:F1 1 / S3:F1 1"] {
         let out = search(state);
-        assert!(out.contains("The start is to blame") && !out.contains("on, that state can occur"), "{out}");
+        assert!(
+            out.contains("The starting state is to blame") && !out.contains("on, that state can occur"),
+            "{out}"
+        );
     }
 }
 
@@ -68,7 +71,9 @@ fn a_literal_start_keeps_its_violation_and_gets_the_blame() {
     assert_eq!(expect_exit(&["lesson", "check", &path], 0), format!("{path}: good\n"));
 
     let link = RunDocument::of(lesson.opening(0).unwrap().recording()).to_link().unwrap();
-    assert!(expect_exit(&["run", &link], 1).contains("The start is to blame, not Raft: term 2"));
+    assert!(
+        expect_exit(&["run", &link], 1).contains("not Raft: a leader has already been elected in term 2")
+    );
 }
 
 #[test]
@@ -126,7 +131,9 @@ fn a_winner_is_not_said_to_need_all_its_crashed_voters() {
 
 #[test]
 fn a_repair_says_when_it_rests_on_a_term_that_was_not_given() {
-    let is_said = |state| expect_exit(&["sheet", state], 0).contains("If it is still the leader for term 2, S3 rejects");
+    let is_said = |state| {
+        expect_exit(&["sheet", state], 0).contains("If it is instead still the leader for term 2, S3 rejects")
+    };
     assert!(is_said("S1:L 12 / S2 12 / S3:F5 1"));
     assert!(!is_said("S1:L6 12 / S2 12 / S3:F5 1") && !is_said("S1:L 12 / S2 12 / S3:F2 1"));
 }

@@ -113,7 +113,7 @@ test("the exported marks of a course are those that its students earned", async 
 
   const page = await visit("?grade");
   await page.locator("[name=grade-folder]").setInputFiles(join(place.folder, "raft"));
-  await page.getByText("The assignment is there.").waitFor();
+  await page.getByText("The assignment is loaded.").waitFor();
   await page.locator("[name=grade-files]").setInputFiles(join(place.folder, "class.zip"));
   await control(page, "grade-servers").click();
   await page.getByText("Graded: 3 of 3.").waitFor({ timeout: 120_000 });

@@ -242,7 +242,7 @@ test("every flaw of a course is named with its line, and nothing of the teacher'
   place.write("bad/c.json", "{}");
   place.write("bad/course.md", "# Bad\n- a.md\n- b.md\n- A.md\n- vote\n- ../my-course/week1.md\n- c.json\n- b.md\n");
   const { status, stderr } = place.run("npx wavetank course bad --out bad-site");
-  const expected = [/a\.md:28: /, /b\.md:5: There is no picture none\.png/, /b\.zh\.md:1: Its steps/, /:4: There is no file A\.md/, /:5: “vote” is no lesson/, /:6: .* not a file within/, /:7: c\.json: /, /:8: b\.md is listed twice/];
+  const expected = [/a\.md:28: /, /b\.md:5: There is no picture none\.png/, /b\.zh\.md:1: Its steps/, /:4: There is no file A\.md/, /:5: “vote” is no lesson/, /:6: .* not a file in/, /:7: c\.json: /, /:8: b\.md is listed twice/];
   for (const pattern of expected) assert.match(stderr, pattern);
   assert.deepEqual([status, existsSync(inPlace("bad-site"))], [1, false]);
   place.write("good/a.md", LESSON);

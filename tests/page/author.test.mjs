@@ -206,7 +206,7 @@ test("an author is offered a shorter solution, and learns when there is none", a
   const take = status.getByRole("button", { name: "Use that solution" });
   await take.click();
   await take.click();
-  await page.getByText("In this lesson, that solution is not shorter or misses a goal.").first().waitFor();
+  await page.getByText("In this lesson, that solution either misses a goal or is no shorter than yours.").first().waitFor();
   await page.reload();
   await press(page, "studio-search");
   await status.getByText("No shorter solution was found.").waitFor();

@@ -31,7 +31,7 @@ test("six questions come first, and the other examples are folded, with a filter
   await filter.fill("ETCD 7331");
   assert.deepEqual(await found(), ["?show=etcd-7331"]);
   await filter.fill("<b>nothing");
-  await page.getByText("No example has these words.").waitFor();
+  await page.getByText("No example matches these words.").waitFor();
 
   await page.locator("[data-example=double-vote]").click();
   for (let step = 0; step < 3; step += 1) await control(page, "next-caption").click();

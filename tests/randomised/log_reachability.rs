@@ -166,7 +166,7 @@ fn homework_gets_the_election_restriction_as_its_reason() {
     assert_eq!(occurs.answers[0], "No.");
     assert!(occurs.answers[1].contains("2 servers must have kept [1 1 1] and [1 1 2 2 2]"), "{occurs:?}");
     assert!(
-        occurs.answers.last().unwrap().contains("cluster of 5 servers, these logs can occur"),
+        occurs.answers.last().unwrap().contains("logs can occur in a cluster of 5 servers"),
         "{occurs:?}"
     );
     assert_eq!(elections.answers[0], "Server 1 cannot win: it gets only Server 1, 1 of 3.");

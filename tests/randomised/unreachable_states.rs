@@ -460,7 +460,8 @@ fn logs_from_lectures_are_reached_with_terms_that_work() {
     }
     let part = reach_result("S1:L7 113335 / S2 1166666", "{}").sentence;
     assert!(
-        part.contains("filled in like this: S1:L7 113335 / S2:F") && part.contains("This takes a cluster of"),
+        part.contains("filled in like this: S1:L7 113335 / S2:F")
+            && part.contains("This state needs a cluster of"),
         "{part}"
     );
     for text in ["S1 12 / S2 22", "S1:L 1 / S2:L 1 / S3 13 / S4 23", "S1:F3 3 / S2:F4 334 / S3:F5 335"] {

@@ -75,11 +75,11 @@ studio-about = { $part ->
        *[no] Set up the cluster as the student should find it: crash servers, stop time, hold messages.
     }
     [solution] { $done ->
-        [yes] The page can demonstrate this solution.
+        [yes] Wavetank can demonstrate this solution.
        *[no] Now play the solution yourself.
     }
     [goals] These conditions became true during your solution. Choose the ones that count and put them in your own words.
-   *[reply] Act out a mistake that students will make, from the point where they begin. The page recognises it and gives your reply.
+   *[reply] Starting where the students begin, act out a mistake that they will make. Wavetank will recognise the mistake and show your reply.
 }
 studio-turn = { $again ->
     [yes] Begin here instead
@@ -121,7 +121,7 @@ studio-shorter = { $gestures ->
 }
 studio-take = Use that solution
 studio-shortest = No shorter solution was found.
-studio-not-shorter = In this lesson, that solution is not shorter or misses a goal. The search assumes a cluster at rest, with time stopped and no messages in flight.
+studio-not-shorter = In this lesson, that solution either misses a goal or is no shorter than yours. The search assumes a cluster at rest, with time stopped and no messages in flight.
 studio-discard = Start over
 studio-try = Try it
 

@@ -199,7 +199,7 @@ console-help = { $command ->
     [append] Append text to a key's value.
     [cas] Set a key to NEW if its value is OLD. Write - as OLD if the key should not exist.
     [increment] Add 1 to a number. The value reveals whether the command was applied twice.
-    [submit] Replicate any text as a command. If you name a server, it is asked first.
+    [submit] Replicate any text as a command. If you name a server, that server is asked first.
     [kill] Crash servers. Anything not yet on disk is lost.
     [restart] Restart crashed servers from their disks.
     [pause] Pause servers. Incoming messages are queued.
@@ -210,13 +210,13 @@ console-help = { $command ->
     [cut] Cut the link from S1 to S2. The other direction is not affected.
     [mend] Restore the link from S1 to S2.
     [latency] Set the delay of the link between two servers. For all links, use `option latency`.
-    [sites] Divide the servers into sites, with the round trips A–B, A–C and B–C in ms. With no arguments, list the sites. `sites 1` removes them.
+    [sites] Divide the servers into sites, and give the round-trip times for A–B, A–C and B–C in ms. With no arguments, list the sites. `sites 1` removes them.
     [links] Cut links in a pattern such as bridge, or list the patterns.
     [schedule] Inject a fault at an interval. With ‘for’, each fault ends after that time. ‘stop’ ends one schedule or all of them. With no arguments, list the schedules.
     [workload] Make up to five background clients, C2 to C6, send requests at an interval. With no arguments, show what they send.
     [send] Make the candidate or leader S1 send S2 its RequestVote or AppendEntries now. With ‘empty’, a leader sends a heartbeat even if entries are waiting.
     [write] Set a key, as ‘put’ does.
-    [at] Send a request to this server first. It also takes a membership change, as in ‘at S1 remove S4’.
+    [at] Send a request to this server first. The request can also be a membership change, as in ‘at S1 remove S4’.
     [propose] Append a write directly to a leader's log. No client waits for an answer.
     [write-here] Set a key through the client at this server.
     [read-here] Read a key through the client at this server.
@@ -240,7 +240,7 @@ console-help = { $command ->
     [add] Make a server a voter. A new server is started first. If catchUpRounds is set, the server catches up before it becomes a voter.
     [learner] Make a server a non-voting member (learner), which receives the log but does not count towards a majority. A new server is started first.
     [remove] Remove a server from the configuration.
-    [joint] Change to exactly these servers by joint consensus. With ‘manual’, the configuration stays joint until ‘leave’.
+    [joint] Use joint consensus to make exactly these servers the voters. With ‘manual’, the configuration stays joint until ‘leave’.
     [leave] Leave the joint configuration for the new one.
     [boot] Start a new, empty server that waits to be added.
     [transfer] Transfer leadership to a server.
@@ -251,7 +251,7 @@ console-help = { $command ->
     [disk] Set how long a disk's writes take, or stall the disk. ‘common’ goes back to the time that the fsync option sets. A disk that ‘lies’ confirms writes before they are durable, which is outside Raft's fault model.
     [option] Set an option, for example preVote on.
     [options] List all options with their values.
-    [fuzz] Continue from here with random faults, in 1000 runs or as many as you specify, until a property is violated. With ‘all’, more kinds of faults occur.
+    [fuzz] Continue from here with random faults, until a property is violated. Wavetank tries 1000 runs, or as many as you specify. With ‘all’, more kinds of faults occur.
     [rule] Turn a rule of Raft on or off.
     [rules] List all rules and show whether each is on.
     [history] List the commands typed so far.
@@ -271,8 +271,8 @@ console-not-a-site = ‘{ $word }’ is not a site. Write A, B or C.
 ## Lines that work, but were probably meant otherwise
 
 console-tail = { $tail ->
-    [comment] The text after # is part of the value ‘{ $value }’. Put the comment on a line of its own, or the value in quotes.
-    [command] The whole of ‘{ $value }’ is one value. Put each command on a line of its own, or the value in quotes.
+    [comment] The text after # is part of the value ‘{ $value }’. Put the comment on a line of its own, or put the value in quotes.
+    [command] The whole of ‘{ $value }’ is one value. Put each command on a line of its own, or put the value in quotes.
    *[receiver] The whole of ‘{ $value }’ is one value. To choose who gets an entry, write ‘replicate S1 to S2’ on the next line.
 }
 console-odd-write = This sets the key ‘{ $key }’ to ‘{ $value }’. Did you mean ‘{ $near }’?
@@ -284,15 +284,15 @@ console-taken-as-setup = This sets the key ‘{ $key }’. To set up the cluster
 console-expected = ‘{ $goal }’ holds.
 console-unexpected = ‘{ $goal }’ does not hold. The state is { $state }
 script-only-at-top = ‘{ $command }’ sets up the cluster, so it has to come before all commands and can appear only once.
-script-other-count = This line gives the cluster a size of { $servers }, but an earlier one gives it { $earlier }.
+script-other-count = This line gives the cluster a size of { $servers }, but an earlier line gives it a size of { $earlier }.
 script-too-much = By this line the run has more than { $most } events, which is the limit for a script. Let less time pass, or use fewer clients.
 script-state-changed = During the pause before this line, the state that you typed changed to { $state }. Put ‘wait 0ms’ above the line to leave the pause out.
 script-earlier-timeout = { $server } timed out first, during the pause before this line. Put ‘wait 0ms’ above the line to leave the pause out, or use ‘elect’.
 script-time-stopped = ‘{ $command }’ has no effect while time is stopped, as it is in a script with rounds. ‘manual off’ lets time run.
-script-transfer = A round drops the message in which the leader asks its successor to take over, so the transfer never ends. Deliver that request yourself, or use ‘elect’.
+script-transfer = A round drops the message in which the leader asks its successor to take over, so the transfer never ends. Deliver that message yourself, or use ‘elect’.
 script-request-waits = No leader has taken this request, and its client sends only one request at a time. Once there is a leader that the other servers know about, ‘retry { $client }’ makes the client ask again. To append a write without a client, use ‘propose S1 x = 1’.
-script-request-queued = This client is still waiting for the answer to an earlier request, and it sends only one request at a time. Use ‘replicate’ to get the earlier request answered. If the leader that took that request has failed, write ‘retry { $client }’ first.
-script-no-answer = No answer is on its way from { $server } to { $client }, because a round delivers the answers to clients. To drop them instead, write ‘replicate { $server } unconfirmed’.
+script-request-queued = This client is still waiting for the answer to an earlier request, and it sends only one request at a time. Use ‘replicate’ to get the earlier request answered. If the leader that took the earlier request has failed, write ‘retry { $client }’ first.
+script-no-answer = No answer is on its way from { $server } to { $client }, because a round delivers answers to clients automatically. To drop the answers instead, write ‘replicate { $server } unconfirmed’.
 script-heartbeat-entries = This heartbeat carries the entries that { $follower } doesn't have. To send a heartbeat without them, use ‘send-heartbeat { $leader } { $follower }’.
 script-new-name = A server that has lost its disk returns under a new name and is not a member yet. To let it keep its name, put ‘rule freshIdentity off’ above this line.
 script-vote-split = The vote is split, and nobody has a majority
@@ -303,7 +303,7 @@ script-holds = That holds.
 script-nothing-new = Nothing new happens.
 script-forgotten = Too much has happened since this line ran, so its result can't be shown.
 script-sample = What if an entry reaches only one follower?
-script-only-state = This state leaves out the values, votes and messages, membership changes, recurring faults, and the settings of individual links, disks and clocks.
+script-only-state = This state leaves out values, votes, messages, membership changes, recurring faults, and the settings of individual links, disks and clocks.
 script-entries = { $one ->
     [yes] Entry { $first } of term { $term }
    *[no] Entries { $first }–{ $last } of term { $term }
@@ -335,8 +335,8 @@ round-no-entry = { $compacted ->
    *[no] { $server } has no entry { $index }.
 }
 round-no-message = { $kind ->
-    [vote] No vote request is on its way from { $from } to { $to }. ‘timeout { $from }’ sends one, and a round drops any messages that it does not deliver.
-    [append] No AppendEntries is on its way from { $from } to { $to }. ‘heartbeat { $from }’ sends one, and a round drops any messages that it does not deliver.
+    [vote] No vote request is on its way from { $from } to { $to }. ‘timeout { $from }’ sends one. Note that a round drops any messages that it does not deliver.
+    [append] No AppendEntries is on its way from { $from } to { $to }. ‘heartbeat { $from }’ sends one. Note that a round drops any messages that it does not deliver.
    *[reply] No reply is on its way from { $from } to { $to }.
 }
 round-link-cut = The link from { $from } to { $to } is cut.

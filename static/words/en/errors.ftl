@@ -17,7 +17,7 @@ cannot-step-down = { $server } is already a follower
 cannot-take-command = { $server } is not a leader, and only a leader accepts commands or has a nextIndex
 cannot-send = { $itself ->
     [yes] { $server } does not send requests to itself
-   *[no] { $server } has no request to send to { $peer }; only leaders send AppendEntries, and only candidates request votes, from other voters
+   *[no] { $server } has no request to send to { $peer }; only leaders send AppendEntries, and only candidates send vote requests, which go only to voters
 }
 cannot-send-heartbeat = { $server } is not a leader, and only a leader sends heartbeats
 cannot-send-before-snapshot = { $leader } no longer has the entry before { $follower }'s nextIndex; it sends { $follower } a snapshot instead
@@ -28,7 +28,7 @@ cannot-duplicate-of-client = only messages between servers can be duplicated, no
 cannot-duplicate-again = the message { $message } has reached the limit of 255 duplicates
 cannot-receive = { $receiver } cannot receive messages at the moment
 cannot-cut-itself = { $server } is always connected to itself
-cannot-set-half-link = a link has two ends; give both, or neither to change the default
+cannot-set-half-link = a link has two ends; give both ends, or leave both out to change the default
 cannot-without-leader = there is no active leader at the moment
 cannot-return = { $server } has lost its disk and cannot return under the same name; add a new server
 cannot-add = all server names up to { $last } have been used
@@ -37,7 +37,7 @@ cannot-declined = { $server } refuses, because { $why }
 cannot-beyond-paper = this run is restricted to Figure 2 of the paper (by the ‘paper’ option), which does not cover this action
 cannot-already = that is already the case
 cannot-mislead-itself = { $leader } has no nextIndex for itself
-cannot-with-guests = some servers here ran code that is not in this file, so the run can only be watched
+cannot-with-guests = some servers in this run used code that is not in this file, so the run can only be watched
 cannot-restrict-later = a run can only be restricted to Figure 2 from its start; start a new run
 cannot-tear = { $server } is not writing entries at the moment
 cannot-set-clock = a clock can be off by { $least } to { $most } parts per million
@@ -93,10 +93,10 @@ preset-sentence = { $preset ->
     [halves] The servers are split into two sides by number. Only a side with a majority can elect a leader; if the voters are split evenly, neither can.
     [minorityLeader] The leader is cut off with a minority of the servers. Unless its side has a majority of the voters, it cannot commit anything; if the other side has a majority, it elects a new leader.
     [ring] The servers form a ring in which each one reaches a majority of the cluster through its direct links, but no two reach the same majority.
-    [bridge] Two halves share one server, the only one that reaches both.
-    [oneWay] The leader's messages reach all the other servers, but theirs do not reach the leader. Without CheckQuorum (D6.2), they follow the leader forever and nothing is committed.
+    [bridge] The cluster is split into two halves, and only one server can reach both.
+    [oneWay] The leader's messages reach all the other servers, but no messages reach the leader. Without CheckQuorum (D6.2), the other servers follow the leader forever and nothing is committed.
     [quorumLoss] The servers are connected only through one hub, which is not the leader. With four or more voters, the leader loses its quorum, and only the hub can win an election.
-    [constrainedElection] The leader is cut off, and the others are connected only to the one with the least up-to-date log. If that server's log is behind theirs, they must not vote for it (§5.4.1).
+    [constrainedElection] The leader is cut off, and the others are connected only to the follower with the least up-to-date log. They must not vote for that follower if its log is behind theirs (§5.4.1).
    *[chained] The servers form a chain with the leader at one end. Servers that do not hear from the leader time out again and again.
 }
 cannot-preset-so-few = ‘{ $preset }’ needs at least { $least } servers
@@ -144,21 +144,21 @@ error-expected-object = expected an object with fields
 error-state-at = in ‘{ $part }’, { $why }
 error-state-order = { $next } comes next, not ‘{ $part }’; list all servers in order, starting with S1
 error-state-empty = the text doesn't mention a server; write, for example, ‘S1:L2 112 c1 / S2 11 / S3:x 1’
-error-state-prose = the text tells a story but has no rows of logs; write a row for each server with the term of each entry, as in ‘S1 (leader): 1 1 2 / S2: 1 1 / S3 (crashed): 1’, or for a long log ‘S1: last term 3, last index 150’
+error-state-prose = the text tells a story but has no rows of logs; write a row for each server with the term of each entry, as in ‘S1 (leader): 1 1 2 / S2: 1 1 / S3 (crashed): 1’, or describe a long log as ‘S1: last term 3, last index 150’
 error-state-role = in ‘{ $part }’, after the colon, write F, P, C, L or x, and then the term
 error-state-term = in ‘{ $part }’, ‘{ $text }’ is not a term
 error-state-commit = in ‘{ $part }’, ‘{ $text }’ is not a commitIndex such as c2
 error-state-vote-unknown = { $server } has voted for { $vote }, but there is no such server
 error-state-vote-own = { $server } is a leader or candidate, so it has voted for itself
 state-vote = { $voter } for { $vote }
-state-assumed-votes = These votes are assumed, since a term could otherwise get a second leader: { $votes }.
+state-assumed-votes = These votes are assumed, since otherwise a second leader could be elected in the same term: { $votes }.
 state-assumed-empty = No log was given for { $servers }. A run needs a log for every server, so each missing log starts out empty.
 state-assumed-logs = Only the last entry was given for { $servers }. A run needs whole logs, so the entries before it are made up.
 state-understood = These rows were understood. A ? stands for a log that is not known.
 state-edit-rows = Edit these rows
 state-votes-only-start = The votes are used in a run or search that starts from this state, but they are ignored when deciding whether the state can occur.
-state-blame-impossible = The start is to blame, not Raft: with all rules on, no run leads to that state.
-state-blame-votes = The start is to blame, not Raft: term { $term } has had its election, but too few servers remember voting for its winner.
+state-blame-impossible = The starting state is to blame, not Raft: with all rules on, no run leads to that state.
+state-blame-votes = The starting state is to blame, not Raft: a leader has already been elected in term { $term }, but too few servers remember voting for that leader.
 error-state-snapshot = in ‘{ $part }’, ‘{ $text }’ begins with a snapshot, which cannot be entered because its contents are unknown; write the terms of all entries
 error-state-log = in ‘{ $part }’, ‘{ $text }’ is not a log such as 1122, or 9.10.12 for terms above 9
 error-state-surplus = in ‘{ $part }’, ‘{ $text }’ is not expected here; write, for example, ‘{ $server }:F3 1123 c2’
@@ -169,8 +169,8 @@ error-state-long = the text is too long to find the logs in it; paste only the l
 error-state-misfit = ‘{ $part }’ may be a log, but it is not written like { $server }'s row; write it in the same way or remove it
 error-state-doubtful = it is not clear whether ‘{ $part }’ is a server, or what its log is; remove it, or write all rows like ‘S1: 1 1 2’, with - for an empty log
 error-state-no-owner = ‘{ $part }’ does not say which server it is about; move it into that server's row, as in ‘S1 (term 3): 1 1 2’
-error-state-no-row = ‘{ $part }’ names { $servers }, for which there is no row; give each server a row, with ? for a log that is not known
-error-state-more-servers = ‘{ $part }’ speaks of { $size } servers, but there are rows for { $typed }; give each server a row, with ? for a log that is not known
+error-state-no-row = ‘{ $part }’ mentions { $servers } without a matching row; give each server a row, with ? for a log that is not known
+error-state-more-servers = ‘{ $part }’ mentions { $size } servers, but there are rows for only { $typed }; give each server a row, with ? for a log that is not known
 error-state-group = ‘{ $part }’ seems to stand for several servers; give each of them a row with a name of its own
 error-state-count = in ‘{ $part }’, it is not clear whether the numbers are terms or counts of entries; write the term of each entry, as in ‘S1: 1 1 2’
 error-state-unread = in ‘{ $part }’, ‘{ $text }’ was not understood and may change the answers; remove it, or write the row like ‘S1 (leader, term 3, commitIndex 2): 1 1 2’
@@ -184,14 +184,14 @@ error-state-two-values = { $server } has more than one { $field ->
     [role] role
     [term] term
    *[commit] commitIndex
-}; write only the one that it has now
+}; write only the current one
 error-state-negative-term = { $server } has a negative term; terms start at 0
 error-state-negative-commit = { $server } has a negative commitIndex; if nothing is committed, write 0, or -1 under a row of indexes that starts at 0
 error-state-pairs = in entries such as ‘{ $text }’, it is not clear which number is the term; write only the terms, as in ‘S1: 1 1 2’
 error-state-no-terms = in ‘{ $part }’, the entries ‘{ $text }’ have no terms, which Raft needs in order to compare logs; write the term of each entry, as in ‘S1: 1 1 2’
-error-state-columns = ‘{ $part }’ seems to say what the numbers below it are, but it is not clear which is which; write rows like ‘S1: last term 2, last index 3’, or remove it if they are logs
+error-state-columns = ‘{ $part }’ looks like a heading for the numbers below it, but it is not clear what each number means; write rows like ‘S1: last term 2, last index 3’, or remove the heading if the numbers are logs
 error-state-last-half = { $server } needs a log, or both the term and the index of its last entry (each at least 1), as in ‘S1: last term 2, last index 3’
-error-state-last-differs = { $server }'s log ends at index { $index } with term { $term }, which is not the last entry that is given for it
+error-state-last-differs = { $server }'s log ends at index { $index } with term { $term }, which does not match the last term or last index that you gave
 error-state-last-high = the last index is above { $most }; an election depends only on the order of the last indexes, so write smaller indexes in the same order
 error-state-commit-no-log = { $server } has a commitIndex, but its log is not known; give the log, or leave the commitIndex out
 error-state-entries = { $server } has { $entries } entries; the maximum is { $most }
@@ -205,8 +205,8 @@ error-cluster-size = a cluster has 1 to { $most } servers
 error-objection = { $why } ({ $section }).
 error-state-unreachable = With all rules on, Raft cannot reach this state from a fresh cluster of these servers
 state-chosen = The details that were left out have been filled in like this: { $state }.
-state-part = This takes a cluster of { $servers } servers. With only the { $typed } that you typed, the state is impossible: { $why }
-state-if-larger = As part of a cluster of { $servers } servers, these logs can occur. To ask about that, add the others with * as their log.
+state-part = This state needs a cluster of { $servers } servers. With only the { $typed } that you typed, the state is impossible: { $why }
+state-if-larger = These logs can occur in a cluster of { $servers } servers. To ask about such a cluster, add the other servers with * as their log.
 state-quote = ‘{ $text }’
 state-skipped = Line { $line }, { $text }, was skipped: { $reason ->
     [comment] it is marked as a heading or a comment.
@@ -217,7 +217,7 @@ state-borders = { $count ->
     [one] Line { $lines } was skipped: it is only a border.
    *[other] Lines { $lines } were skipped: they are only borders.
 }
-state-unused = Not used in line { $line }, since it was not recognised as a log, role, term or commitIndex: { $parts }.
+state-unused = Some text on line { $line } was ignored because it was not recognised as a log, role, term or commitIndex: { $parts }.
 state-ambiguous = { $is_one ->
     [yes] For { $server }, ‘{ $word }’ is read as one entry of term { $word }. If it is several entries, write ‘{ $digits }’.
    *[no] For { $server }, ‘{ $word }’ is read as the entries { $digits }. If it is one entry, write ‘{ $word }.’ with a dot.
@@ -229,8 +229,8 @@ state-pairs = { $index_first ->
 state-from-zero = The text counts indexes from 0. The answers count from 1, as the paper does.
 state-from-later = The text begins at index { $first }. The answers assume that all servers have the same entries before that index, all from term 1.
 state-kept-newer = { $led }. That leader was elected by { $most } servers when its log was { $log }. But { $count ->
-    [one] one server must have kept { $logs }, which is more up to date, so it denied its vote
-   *[other] { $count } servers must have kept { $logs }, which are more up to date, so they denied their votes
+    [one] one server must have kept { $logs }, which is more up to date, so that server denied its vote
+   *[other] { $count } servers must have kept { $logs }, which are more up to date, so those servers denied their votes
 }
 state-no-election = { $led }. That takes the votes of { $most } servers. No matter who the earlier leaders were, too many servers either are in a lower term or must have kept a more up-to-date log
 state-no-delivery = Each of these terms could have had a leader, but not in a way that leaves { $who } in the state that you typed. That would take one more leader, which cannot get the votes of { $most } servers without changing another log
@@ -450,7 +450,7 @@ sites-letters-out-of-order = sites are named in the order of their first servers
 sites-too-few-servers = { $sites } sites need at least { $sites } servers
 sites-too-many-servers = the sites can hold at most { $most } servers in all
 sites-wrong-total = the sizes of the sites add up to { $placed }, but the cluster’s size is { $servers }
-sites-too-close = with this round trip, two sites would look like one; choose a longer one
+sites-too-close = with this round trip, two sites would look like one; choose a longer round trip
 sites-no-site = there is no site { $site }
 sites-already-down = site { $site } is already down
 sites-none-to-restart = site { $site } has no server to restart

@@ -52,14 +52,14 @@ foreign-not-read = { $kind ->
     [Jepsen] This is { $what }. `wavetank check-history` checks whether a history is linearizable.
    *[other] This is { $what }, not a Raft log that Wavetank can read. { -manual-foreign-files } lists the supported formats.
 }
-foreign-several-runs = This file holds several runs, one on each line. Add it on the page under Runs, or give one line to `wavetank run`.
+foreign-several-runs = This file holds several runs, one on each line. Add it to the Runs list in your browser, or give one line to `wavetank run`.
 foreign-other-log = { $system ->
     [ovsdb] This is OVSDB's text log, which Wavetank does not read. Open the servers' database files instead.
     [kafka] This is a Kafka log, and Wavetank does not read Kafka's KRaft. { -manual-foreign-files } lists the supported formats.
     [groups] This looks like a log from Dgraph, CockroachDB or another program that runs several groups of etcd's Raft. Wavetank does not read such logs because it would mistake all the groups for one cluster. { -manual-foreign-files } lists the supported formats.
    *[tikv] This looks like a log from raft-rs or TiKV, which Wavetank does not read. { -manual-foreign-files } lists the supported formats.
 }
-foreign-several-writers = This hashicorp/raft log seems to mix lines from several servers (starting at line { $line }), and the lines do not name their hosts. Give each server's log as a file of its own, or keep the collector's prefixes.
+foreign-several-writers = This hashicorp/raft log seems to mix lines from several servers (starting at line { $line }), and the lines do not name their hosts. Give each server's log as a file of its own, or keep the prefixes that your log collector adds.
 foreign-document-too-large = A file that is one JSON value can have up to { $megabytes } MB and { $values } values, and this one has more. Export fewer states or variables.
 foreign-state-too-large = The state at line { $line } is larger than { $megabytes } MB. Print fewer variables.
 foreign-no-files = Nothing was read: none of these files is a Raft log that Wavetank can read.
@@ -79,7 +79,7 @@ file-hidden = Hidden files and folders are not read.
 file-archive = This is a { $kind } archive. Unpack it first; only gzip files can be read directly.
 file-unknown-encoding = This text is not in UTF-8, UTF-16 or Windows-1252 (byte { $byte }). Save it as UTF-8.
 foreign-gzip-cut-off = the end of the gzip file is missing; everything before it was read
-foreign-gzip-stray = the gzip file has bytes that belong to none of its members; they were skipped
+foreign-gzip-stray = the gzip file has bytes that are not part of its compressed data; they were skipped
 
 # Damage in a file that was read.
 foreign-cut-off = the last record is incomplete, as after a crash
@@ -243,8 +243,8 @@ foreign-end = The files end here
 foreign-event = { $server }: { $text }
 foreign-unseen = { $system ->
     [Ovsdb] These files record what was on disk. They have no messages, crashes or restarts, and only a leader's writes have timestamps.
-    [EtcdWal] Write-ahead logs record what was on disk. They have no messages. Timestamps, restarts and leaders are in etcd's own logs from the same servers.
-    [EtcdLog] etcd's log records elections and restarts. It has no entries and hardly any commits; the write-ahead logs in member/wal have them.
+    [EtcdWal] Write-ahead logs record what was on disk. They have no messages. For timestamps, restarts and leaders, add etcd's text logs from the same servers.
+    [EtcdLog] etcd's log records elections and restarts. It has no entries and hardly any commits; those are recorded in the write-ahead logs in member/wal.
     [EtcdTrace] The trace has every message, but not the terms or contents of the entries.
     [Nats] The log records elections. It has no entries and hardly any commits.
     [NatsStatus] The status shows one moment. The servers' logs record what happened before.
@@ -254,7 +254,7 @@ foreign-unseen = { $system ->
     [TlcJson] These are the specification's states in order. Its messages are not read.
     [Itf] These are the specification's states in order. Its messages are not read.
     [Tester] The tester records its partitions, crashes and checks, but not the servers' votes or entries.
-   *[Shiviz] The log says which events could affect which others, but nothing about terms, votes or entries.
+   *[Shiviz] The log says which events could have affected one another, but it says nothing about terms, votes or entries.
 }
 foreign-unseen-by-both = The write-ahead logs record entries, votes and commits, and the servers' own logs record elections and restarts. Only the servers' own logs have timestamps, and neither kind of log has the messages that carry entries.
 
@@ -313,7 +313,7 @@ foreign-compared = { $question ->
 foreign-missing = { $missing ->
     [leaders] these files do not mention a leader, or do not contain any entries that a leader appended
     [votes] these files do not contain any votes that were granted
-    [logEnds] these files do not give the last log index and term of voters and candidates for any granted vote
+    [logEnds] these files do not show where the voter's log and the candidate's log ended for any granted vote
     [disks] these files do not say what was on disk
     [commits] these files do not contain any commits
     [entries] these files do not contain any log entries
@@ -344,7 +344,7 @@ foreign-page-entry = { $kind ->
 }
 foreign-page-ends = { $last ->
     [0] empty log
-   *[other] log up to entry { $last } (entries not in these files)
+   *[other] log ends at entry { $last } (contents unknown)
 }
 foreign-page-properties = Raft's properties
 foreign-page-verdict = { $verdict ->
@@ -402,7 +402,7 @@ foreign-goal-about = Finds the first moment at which a condition holds.
 foreign-goal-names = Servers: { $names }.
 foreign-goal-step = The goal holds: { $goal }
 foreign-goal-holds = The goal first holds at { $place }.
-foreign-goal-holds-by = The goal holds at { $place }. It may have held earlier, where these files do not determine { $missing }.
+foreign-goal-holds-by = The goal holds at { $place }. It may have held earlier, at a moment for which these files do not determine { $missing }.
 foreign-goal-beyond = The goal cannot be decided: it is never seen to hold, but { $limit }.
 foreign-goal-never = The goal does not hold at any moment in these files.
 foreign-goal-undecided = The goal cannot be decided: it is never seen to hold, but at { $undecided } of { $moments } { $moments ->

@@ -261,7 +261,7 @@ game-hint-more = { $aim ->
     [erase] That erases a copy of a confirmed payment.
     [rival] { $actor } needs a different payment to copy over the confirmed one.
     [confirm] That gets a payment confirmed.
-    [lacks] { $actor } is missing a confirmed payment, so as the leader it could overwrite it.
+    [lacks] { $actor } is missing a confirmed payment and could overwrite it as the leader.
     [renew] { $actor } needs a new term before the others accept its copies.
     [elect] { $actor } has to lead before it can take or copy a payment.
     [pay] That gives { $actor } a payment no other server has.
@@ -307,7 +307,7 @@ game-named = { $card ->
     [majority] In Raft, waiting for a majority is called commitment.
     [fresh] This is Raft’s rule for Figure 8.
    *[other] { $is_whole ->
-        [yes] The longer log wins only if both end in the same term, and Raft calls your two voting rules the election restriction.
+        [yes] Raft calls your two voting rules the election restriction: length counts only if both logs end in the same term.
        *[no] Raft calls such a limit on who can win a vote an election restriction.
     }
 }
@@ -323,7 +323,7 @@ game-no-vote = { $crashed ->
 }
 game-closing = So how does an old payment ever get its receipt?
 game-closing-more = Let’s go back to this moment and add one new payment.
-game-closing-paid = This payment is from { $actor }’s current term, and if no customer had come, { $actor } could have made one for $0.
+game-closing-paid = This payment is from { $actor }’s current term, and without customers, { $actor } could add its own $0 payment.
 game-closed = The new payment protects the old one, so the hole is closed.
 game-no-receipt = { $payment } is still erased, but this time it never got a receipt.
 game-nothing-lost = No confirmed payment has vanished.

@@ -11,7 +11,7 @@ history-edn-escape = ‘\u{ $digits }’ is not an escape with four hexadecimal 
 history-jepsen-event = an event needs :process, :type and :f
 history-jepsen-kind = ‘{ $kind }’ is not a type of event; use :invoke, :ok, :fail or :info
 history-not-invoked = process { $process } completes an operation that it never invoked. Is the beginning of the file missing?
-history-mixed-keys = this value doesn't have the key or the version that the invocations have
+history-mixed-keys = the invocations include a key or a version, but this value doesn't
 history-write-changes = this write completes with a different value from the one it was invoked with. Keys and versions are read as [key value] and [version value], with nil as the version in invocations
 history-cas-values = cas needs two values, [expected new], and the second cannot be nil
 history-unknown-operation = ‘{ $name }’ is not an operation that can be checked, or not in this form. Only registers and key-value stores are supported: read, write, cas, get, put, append (with a value) and delete
@@ -45,7 +45,7 @@ history-no-key = Operations without a ‘key’ were treated as operations on on
 history-pairs-are-values = Not every invocation is a pair, so pairs were read as the values of one register, not as keys with values.
 history-versioned = { $unchecked ->
     [0] Values were read as [version value], and writes had to follow the order of their versions.
-   *[other] Values were read as [version value]. Where a write never completed, only the values of its key were checked, not the versions (such keys: { $unchecked }).
+   *[other] Values were read as [version value]. If a write to a key never completed, only that key's values were checked, not its versions (keys affected: { $unchecked }).
 }
 history-overlap = Warning: { $overlap }. The operations were judged by their times.
 history-seconds = Times such as 20.0 or "20" have no unit, so they were read as seconds. If you meant microseconds, write all times as whole numbers without quotes.
@@ -81,7 +81,7 @@ history-again = Check again
 history-picture-title = { $verdict ->
     [yes] Linearizable: this order explains all results
     [no] Not linearizable
-   *[other] Undecided: the longest valid orders found
+   *[other] Undecided: these are the longest valid orders found
 }
 history-picture-part = The picture shows { $shown } of { $all } operations.
 history-picture-nobody = unknown

@@ -173,7 +173,7 @@ measure-given-leader = The first leader was appointed, not elected. In { $count 
 measure-local-majority = The leader's site has a majority, so a write doesn't have to wait for another site.
 measure-advise-leader = Use “leader” to put the leader in another site.
 measure-model = The { $name } preset is only a model. In the real system, { $system ->
-    [etcd] a slow disk on the leader delays every write and can delay its heartbeats and cause elections. A follower forwards writes instead of redirecting the client, and a paused server does not time out
+    [etcd] a slow disk on the leader delays every write and can cause elections by delaying heartbeats. A follower forwards writes instead of redirecting the client, and a paused server does not time out
     [hashicorp] a follower checks for silence only periodically, so a failover takes longer. A leader keeps sending heartbeats while its disk stalls, and it steps down after 500 ms without a majority
     [raft-rs] the program chooses the length of a tick, which is 100 ms here
     [ovsdb] a server that has voted for another candidate says so, instead of staying silent
@@ -183,7 +183,7 @@ measure-model = The { $name } preset is only a model. In the real system, { $sys
     [openraft] a term can have several leaders, and a follower is sent one message at a time
    *[little_raft] a server forgets its term and vote in a crash
 }.
-measure-no-load = Bandwidth and processor time are not simulated. A real leader has more work with each server that you add.
+measure-no-load = Bandwidth and processor time are not simulated. In a real cluster, each added server means more work for the leader.
 measure-product = The { $name } preset uses hashicorp/raft's defaults. The product's own timings may differ.
 measure-event-limit = The simulator stopped { $count } of { $trials } trials at its limit of { $most } events.
 measure-gave-up = The client gave up in { $count } of { $trials } trials.
@@ -198,7 +198,7 @@ measure-stuck-clients = In { $count } of { $trials } trials, clients kept writin
 measure-client-retried = In { $count } of { $trials } trials, the client waited out its timeout of { $timeout } and sent the write again.
 measure-client-waits = A client waits { $timeout } before it tries another server, so a write can be late even if Raft recovers quickly.
 measure-client-distance = A write's time includes the client's round trip of { $round_trip } ms.
-measure-timed-session = A client's first write also opens its session, which doubles its time.
+measure-timed-session = A client's first write also opens a session, so that write takes twice as long.
 measure-advise-raise = Raise “{ $name }”.
 measure-advise-random = Equal timeouts split the vote; timeout={ $timeout } makes them random.
 measure-advise-one-fault = For a single fault, set “duration” to 1.5 times “every”.
@@ -215,7 +215,7 @@ measure-advise-retries = { $has_loss ->
 }
 measure-advise-check-quorum = With checkQuorum=yes, that leader steps down.
 measure-advise-client-timeout = Lower “clientTimeout”.
-measure-advise-client-latency = Set clientLatency=0 to leave it out.
+measure-advise-client-latency = Set clientLatency=0 to leave that time out.
 measure-advise-defaults = Set defaults=2 to leave that out.
 
 ## The page
@@ -269,8 +269,8 @@ measure-enter-sites = it needs sites, such as sites=2+2+1
 measure-defaults = defaults cannot be “{ $value }”: use 1 or 2.
 measure-no-server = There is no { $server } in a cluster of { $servers }. Raise “servers”.
 measure-no-site = There is no site { $site }. Give every setting enough sites, as in sites=2+2+1.
-measure-site-needs-fault = “site” says where fault=crashSite or fault=cutSite strikes. To place the servers, use “sites”.
-measure-site-already-down = The site that the fault hits is down already. Choose another “site”.
+measure-site-needs-fault = “site” only chooses the target of fault=crashSite or fault=cutSite. To place the servers, use “sites”.
+measure-site-already-down = The fault targets a site that is already down. Choose another “site”.
 measure-cannot-vary = “{ $name }” is the same for all settings and can't be varied.
 measure-needs-sites = { $what } needs at least two sites.
 measure-leader-and-down = { $is_failover ->
@@ -289,15 +289,15 @@ measure-vary-usage = Name a parameter and its values, as in vary=election=150-15
 measure-slider-usage = Name a parameter and a rising range of whole numbers in braces, as in slider=election=150-{"{"}150..600{"}"}.
 measure-no-slider = This experiment has no slider to move.
 measure-off-slider = The slider cannot be at “{ $value }”: use { $least } to { $most }.
-measure-too-many-settings = That makes { $count } settings. Compare at most { $most }, including the slider's.
+measure-too-many-settings = That makes { $count } settings. Compare at most { $most }, including the slider's setting.
 measure-no-majority = With { $down } of { $servers } servers down, no majority is left. { $is_site ->
-    [yes] To survive the loss of a site, keep fewer than half of the servers in it.
+    [yes] To survive the loss of a site, put fewer than half of the servers in that site.
    *[no] { $down ->
         [one] It takes 3 servers to survive the loss of one.
        *[other] Use more servers or take fewer of them down.
     }
 }
-measure-no-crash = The leader that crashes counts as down, so down must be at least 1. For an election with all servers, add timers=fresh.
+measure-no-crash = The leader that crashes counts as down, so “down” must be at least 1. For an election with all servers, add timers=fresh.
 measure-no-stable-leader = The heartbeat must be shorter than the minimum election timeout, or there is no stable leader to crash.
 measure-too-short = The duration must be longer than “every” and “within”.
 measure-fault-needs = This fault needs at least { $least } servers.
@@ -307,7 +307,7 @@ measure-claim-usage = “{ $text }” is not a comparison such as median(1) < 40
 
 measure-no-block = This needs a “measure” block, in this step or the one before.
 measure-with-run = A step with an experiment cannot have commands, tools, or goals that are not measured. Its solution is one line, such as at=300.
-measure-needs-mark = Mark this answer with [x] or [ ]. The checker then measures whether the mark is right.
+measure-needs-mark = Mark this answer with [x] or [ ]. The checker then runs the experiment to see whether the mark is right.
 measure-deserves-mark = This answer's condition holds, so its mark is [x]. Measured: { $values }.
 measure-wrong-mark = This answer is marked as { $right ->
     [yes] right, but its condition does not hold
@@ -315,4 +315,4 @@ measure-wrong-mark = This answer is marked as { $right ->
 }. Measured: { $values }.
 measure-goal-met = You reached this with { $setting }.
 measure-goal-missed = With the slider at { $at }, the goal on line { $line } is not reached. Measured: { $values }.
-measure-slow-check = Checking this lesson's experiments can take minutes, and students wait for them too. Lower “trials” or “duration” to shorten that.
+measure-slow-check = Checking this lesson's experiments can take minutes, and students wait for them too. Lower “trials” or “duration” to shorten the wait.

@@ -722,13 +722,13 @@ panel-compare-key = A full-height bar is a leader, a half-height bar is a candid
 ## Stored runs
 
 panel-runs = Saved runs
-panel-runs-note = This browser stores every run automatically. A named run is kept until you delete it, although the browser may clear its storage if you stay away for a long time. Among unnamed runs, the browser keeps the { $unnamed } most recent runs in which you did something and { $untouched } others. There is room for { $megabytes } MB in total. To open a link in this tab, paste it anywhere on the page.
+panel-runs-note = This browser stores every run automatically. A named run is kept until you delete it, although the browser may clear its storage if you stay away for a long time. The browser also keeps the { $unnamed } most recent unnamed runs in which you did something, as well as { $untouched } that you only watched. There is room for { $megabytes } MB in total. To open a link in this tab, paste it anywhere on the page.
 panel-runs-loading = Loading …
 panel-runs-save-all = Save all
 panel-runs-save-all-hint = Save all runs as one file, which you can later load in this browser or in another one
 panel-runs-delete-all = Delete all
 panel-runs-delete-all-hint = Delete all runs that are not open in a tab; you can undo this
-panel-runs-none-to-delete = the only runs here are open in a tab
+panel-runs-none-to-delete = every run in this list is open in a tab
 panel-runs-total = { $count ->
     [one] 1 run, { $size }.
    *[other] { $count } runs, { $size }.
@@ -1120,7 +1120,7 @@ panel-example-lesson = Go deeper in the lesson
 panel-example-successor = Watch this story with running timers
 panel-example-more = { $count } more examples
 panel-example-filter = Filter the examples
-panel-example-none = No example has these words.
+panel-example-none = No example matches these words.
 panel-example-script = Edit as a script
 panel-example-restored = This is the example with your changes. Press ‘Start over’ to remove them.
 panel-example-group = { $group ->
@@ -1197,14 +1197,14 @@ panel-figure-part = { $part ->
     [partitioned-leader-b] After a partition, there are two leaders. S3 stopped hearing from S1, so it timed out and won term 2. S1 doesn't know that.
     [partitioned-leader-c] The old leader can't commit x = 2, so its client has to wait. Only S1 and S2 have the entry, and two out of five is not a majority.
     [partitioned-leader-d] The new leader commits x = 3 because it has a majority. Its client gets a confirmation, while S1's client is still waiting.
-    [partitioned-leader-e] When the network heals, S1 sees the higher term and steps down. Its entry is replaced by x = 3, which is safe because x = 2 was never confirmed.
+    [partitioned-leader-e] When the network heals, S1 sees the higher term and steps down. Its entry is replaced by x = 3. That is safe because x = 2 was never confirmed.
     [tied-vote-a] The leader has crashed, so nothing resets the followers' timers. The ring around each server shows how much time it has left.
-    [tied-vote-b] S3 and S1 time out at almost the same moment. Each becomes a candidate in term 2, votes for itself and asks the others.
+    [tied-vote-b] S3 and S1 time out at almost the same moment. Each becomes a candidate in term 2, votes for itself and asks for votes.
     [tied-vote-c] It's a tie, so term 2 has no leader. S2 voted for S1 and S4 voted for S3, but a candidate needs three votes out of five.
     [tied-vote-d] Random timeouts break the tie. Each server has picked a new timeout, and this time S3's runs out before any other.
     [tied-vote-e] S3 wins term 3 before anyone else times out. The tie cost some time, but it couldn't lose any data.
     [outdated-read-a] A client writes x = 1, and every server applies it. In this cluster, one rule is off: a leader may answer a read without asking the others.
-    [outdated-read-b] S1 is cut off and doesn't know that it has been replaced. S3 stopped hearing from it, timed out and won term 2 with S2's vote.
+    [outdated-read-b] S1 is cut off and doesn't know that it has been replaced. S3 stopped hearing from S1, timed out and won term 2 with S2's vote.
     [outdated-read-c] The new leader commits x = 2 and confirms the write. From now on, every read has to return 2.
     [outdated-read-d] S1 answers a read with the old value, 1. In Raft, a leader first checks that a majority still follows it, so S1 couldn't have answered.
     [figure-7-f] (f) S7 is the leader for terms 2 and 3, with a crash in between. It appends eight entries, but no other server receives any of them.
@@ -1292,7 +1292,7 @@ panel-figure-part = { $part ->
 }
 panel-example-about = { $name ->
     [partitioned-leader] An old leader is cut off by a partition and does not know that it was replaced. Only one of the two leaders can commit.
-    [tied-vote] Two servers time out at almost the same moment and split the vote, until random timeouts break the tie.
+    [tied-vote] Two servers time out at almost the same moment and split the vote. Random timeouts then break the tie.
     [outdated-read] An old leader doesn't know that it has been replaced, so it answers a read with a stale value.
     [figure-6] Three followers are missing some of the leader's entries. Press Play and watch the leader bring them up to date.
     [figure-7] This run shows how followers (a) to (f) in the figure get their logs and how the leader for term 8 repairs those logs.
@@ -1303,9 +1303,9 @@ panel-example-about = { $name ->
     [split-vote] Two servers keep timing out at the same moment and splitting the vote, until one of them finally times out first.
     [two-leaders] An old leader is cut off and does not know that it was replaced. Only one of the two leaders can commit.
     [old-leader-reads] A leader doesn't know that it has been replaced, so it returns a stale value.
-    [lease-drift] A leader's clock is slow, so its lease is still valid after the other servers' election timeouts have expired.
+    [lease-drift] A leader's clock is slow, so it still trusts its lease after the other servers' election timeouts have expired.
     [double-vote] A server that forgets its vote in a crash helps to elect two leaders in one term.
-    [reply-too-early] A follower acknowledges an entry that is not on its disk yet and then crashes.
+    [reply-too-early] A follower acknowledges an entry and then crashes before the entry reaches its disk.
     [applied-twice] A client retries its command because the reply was lost. Without sessions, the command takes effect a second time.
     [removed-server] A removed server no longer receives heartbeats, so it keeps starting elections.
     [bug-2015] Two leaders each add or remove one server without knowing about each other. This creates two majorities that do not overlap.
@@ -1425,7 +1425,7 @@ what-if-needs-help = { $need ->
 what-if-stopped = The script stops at line { $line }: { $why }
 what-if-no-request = This needs a client that is waiting for an answer. Elect a leader and write a line such as ‘x = 1’ first.
 what-if-no-split = A split vote isn't possible right now. It needs two running followers in the highest term, and PreVote has to be off.
-what-if-prose = Wavetank reads commands, not prose. Edit this sample, or use the picture, which adds a line for each action.
+what-if-prose = Wavetank reads commands, not prose. Edit this sample, or act in the picture to add a line for each action.
 what-if-no-commands = Most of these lines are not commands, so none of them were added.
 what-if-not-added = it cannot be added to the script. { $why }
 what-if-no-line = scripts don't have a command for this action

@@ -129,8 +129,8 @@ stage-legend-of-signs = { $sign ->
     [timer] Election timer: expires when the arc is empty
     [vote] RequestVote
     [preVote] PreVote: a trial vote that doesn't change any state
-    [append] AppendEntries, with a copy of its first entry
-    [reply] Reply: yes, no or got it; ok to a client
+    [append] AppendEntries, showing the first entry that it carries
+    [reply] Reply: yes, no or got it. A reply to a client says ok
     [heartbeat] Heartbeat. The reply to a heartbeat is hollow
     [snapshot] InstallSnapshot. The box beside a server fills as chunks arrive
     [timeoutNow] TimeoutNow: the leader transfers leadership
@@ -560,7 +560,7 @@ page-help-link = { $to ->
 page-help-learn = Lessons
 page-help-legend = What the symbols mean
 page-keys-single = Single-key shortcuts
-page-keys-about = Whatever you type goes into the write field. While Tools is open, you can use digits as shortcuts, as well as letters with Alt (Option on a Mac). Tab and Enter also work on servers and buttons. You can find a list of messages under Cluster, State.
+page-keys-about = Whatever you type goes into the write field. While Tools is open, digits work as shortcuts, and so do letters if you hold Alt (Option on a Mac). Tab and Enter also work on servers and buttons. You can find a list of messages under Cluster, State.
 page-keys-raftscope = RaftScope's letter shortcuts work here if you hold Alt, but you can't spread out or align the timers. Instead, Alt T fires the next election timer and Alt A fires the next two.
 page-keys-tape = { $does ->
     [main] in an example, a lesson or the game: press the main button; the left arrow goes back
@@ -764,10 +764,10 @@ export-about = { $what ->
     [plantuml] The last { $lines } messages and role changes as a sequence diagram.
     [jepsen] Client requests and their results in EDN, for Jepsen's checkers. A key is left out if any request appends to it or increments it.
     [porcupine] Client requests and their results as JSON, for Porcupine's key-value model. A key is left out if any request uses compare-and-set or increment on it.
-    [etcd] The trace that etcd's Raft library writes for its TLA+ specification. It doesn't include PreVote, leadership transfer or ReadIndex.
+    [etcd] A trace in the format that etcd's Raft library writes for its TLA+ specification. It doesn't include PreVote, leadership transfer or ReadIndex.
     [itf] The state after each change, for Apalache and Quint, with the main variables of Ongaro's raft.tla.
     [tlc] The state after each change, in TLC's JSON format. Use it to check your own TLA+ formulas on a run.
-    [tla] A module with which TLC can check whether Ongaro's raft.tla allows the run. The run must use the ‘paper’ option and must not begin with a given state.
+    [tla] A module that lets TLC check whether Ongaro's raft.tla allows the run. The run must use the ‘paper’ option and must not begin with a given state.
    *[recording] Everything needed to replay the run, on this page or on the command line.
 }
 export-preview = Export preview: { $what }

@@ -12,7 +12,7 @@ sheet-assumptions = The cluster has { $servers ->
     [one] 1 server
    *[other] { $servers } servers
 }. All rules are on, no message is in flight, there is no partition, and crashed servers may restart.
-sheet-definitions = Each cell holds an entry's term. An entry is safe if every future leader has it, doomed if no future leader has it, and open otherwise. The leader has just been elected and goes back one entry at a time.
+sheet-definitions = Each cell holds an entry's term. An entry is safe if every future leader has it, doomed if no future leader has it, and open otherwise. The leader has just been elected, and it repairs logs by going back one entry at a time.
 sheet-server = { $server }: { $role ->
     [leader] leader
     [candidate] candidate
@@ -70,8 +70,8 @@ sheet-no-entries = There are no entries.
 sheet-no-logs = Not known, since logs are missing.
 sheet-no-such-log = There is no answer, since no server can be in this state.
 sheet-no-leader = There is no leader to repair the logs. Mark one, as in { $server }:L.
-sheet-repairs = { $leader } has just been elected and goes back one entry at a time. Each request is given as prevLogIndex/prevLogTerm.
-sheet-leader-term = No term was given for { $leader }, so it is assumed to have won a new term. If it is still the leader for term { $term }, { $follower } rejects its first request and { $leader } steps down.
+sheet-repairs = { $leader } has just been elected and goes back one entry after each rejection. Each request is given as prevLogIndex/prevLogTerm.
+sheet-leader-term = No term was given for { $leader }, so it is assumed to have won a new term. If it is instead still the leader for term { $term }, { $follower } rejects its first request and { $leader } steps down.
 sheet-repair = { $follower } { $rejections ->
     [0] {""}
    *[other] rejects { $rejected }, then{" "}
@@ -84,7 +84,7 @@ sheet-repair = { $follower } { $rejections ->
    *[other] {" "}It deletes { $deleted } entries.
 }{ $surplus ->
     [0] {""}
-   *[other] {" "}Its log stays longer by { $surplus } until the leader appends an entry.
+   *[other] {" "}Its log stays longer than the leader's by { $surplus } until the leader appends an entry.
 }
 sheet-deposed = { $follower } has a higher term, so it rejects the first request and { $leader } steps down.
 
@@ -98,7 +98,7 @@ handout-progress = { $server } has nextIndex/matchIndex { $known }.
 handout-granted = { $server } has the votes of { $votes }.
 handout-options = Options: { $options }.
 handout-rules = Rules that are off: { $rules }.
-handout-refused = Without effect: { $action }.
+handout-refused = This has no effect: { $action }.
 handout-arrives = { $to } receives { $kind } from { $from }: { $fields }.
 handout-reply = { $to } receives { $from }'s reply.
 handout-lost = A message from { $from } to { $to } is lost.
@@ -112,12 +112,12 @@ hand-in-saved = Saved as { $file }. Give this file to your teacher.
 
 ## Grades
 
-grade-bad-stages = “{ $text }” is not a range of stages. Write one such as 1-3, within 1 to { $most }.
-grade-outside-course = { $target } is not a file within the course's folder.
-grade-link-outside-course = The link { $address } doesn't lead to a file within the course's folder. Write a path from this file, such as quiz.md.
-grade-bad-course-address = The page does not understand “?{ $query }”. Its addresses look like ?write&stages=1-3, ?measure=figure-16, ?show=figure-8 and ?servers=7.
+grade-bad-stages = “{ $text }” is not a range of stages. Write a range such as 1-3, using stages from 1 to { $most }.
+grade-outside-course = { $target } is not a file in the course folder.
+grade-link-outside-course = The link { $address } doesn't lead to a file in the course folder. Write a path relative to this file, such as quiz.md.
+grade-bad-course-address = Wavetank does not understand “?{ $query }”. Its addresses look like ?write&stages=1-3, ?measure=figure-16, ?show=figure-8 and ?servers=7.
 grade-bad-course-parameter = ‘{ $name }={ $value }’ in this address has no effect ({ $why }).
-grade-no-such-example = There is no example “{ $name }”. There are: { $names }.
+grade-no-such-example = There is no example “{ $name }”. The examples are: { $names }.
 grade-words-beside-link = An assignment begins with its link. Put other words into the link's text, or after the link.
 grade-not-returnable = Only a lesson of your own can be marked “(returned)”. To grade a built-in lesson or code, write “(assignment)”.
 grade-title = Grade a class
@@ -127,7 +127,7 @@ grade-files = Choose files
 grade-folder = Choose a folder
 grade-missing = { $lesson ->
     [yes] The lesson is missing.
-   *[no] The assignment is there.
+   *[no] The assignment is loaded.
 } Students' files so far: { $files }.
 grade-working = Grading
 grade-save = Save for Excel
@@ -142,31 +142,31 @@ grade-zip-encrypted = The zip archive has a password. Unpack it and grade the fo
 grade-zip-method = The zip archive uses a rare compression method. Unpack it and grade the folder.
 grade-unread = the progress in this lesson can't be read ({ $why }); a later version may have saved it
 grade-not-begun = the lesson ‘{ $lesson }’ was not begun
-grade-other-version = another version of the lesson ‘{ $lesson }’ was done; grade against that version's file{ $is_published ->
+grade-other-version = the work is on another version of the lesson ‘{ $lesson }’; grade against that version's file{ $is_published ->
     [yes] : give it as the assignment, with the address { $address }
    *[no] {""}
 }
 grade-other-lesson = the work is on a lesson other than ‘{ $lesson }’, or on another version of it
 grade-other-title = the work is on a lesson with the same steps but a different title; grade against that file
-grade-other-name = the work is on ‘{ $name }’, which has the same steps; give the lesson's file that name to grade it
+grade-other-name = the work is on ‘{ $name }’, which has the same steps; to grade this work, give your lesson file that name
 grade-other-folder = the work is on { $names }, { $is_published ->
     [yes] another lesson of this name
    *[no] and it is not clear whether that is this lesson
 }; if that is the lesson you are grading, give its address
 grade-namesakes = it is not clear which of { $names } is this lesson; give its address
-grade-ambiguous = there is different work on { $count } lessons with these steps and this name or title, and it is not clear which counts
+grade-ambiguous = { $count } lessons have these steps and this name or title, but the work on them differs, so it is not clear which one counts
 grade-other-copy = work on another copy with this title and these steps was not counted
 grade-address = Students opened this lesson at
 grade-address-unknown = an unknown address
 grade-inner-too-large = This archive unpacks to more than { $megabytes } MB. Unpack it and grade the student's file alone.
 grade-no-id = { $file } is not in the file for { $platform }: { $why }.
-grade-id-missing = its name does not say whose it is
-grade-id-conflict = its path has the IDs of two students, { $one } and { $other }. Rename the archive or the file that is not theirs
-grade-id-ambiguous = its name has three numbers in a row, so the student's ID may be { $one } or { $other }. If it is the first, put a letter before the third
+grade-id-missing = its name does not identify a student
+grade-id-conflict = its path has the IDs of two students, { $one } and { $other }. Rename the archive or file that has the wrong ID
+grade-id-ambiguous = its name has three numbers in a row, so the student's ID may be { $one } or { $other }. If the ID is the first number, put a letter before the third number
 grade-id-anonymous = an anonymous download has no usable IDs
 grade-id-joined = the student's name ends in digits, so it is not clear where the ID begins in “{ $text }”. Put a hyphen before the ID
-grade-id-team = “{ $name }” looks like a team, whose ID Moodle would ignore or take for a student's
-grade-class-archive = { $file } is named like one student's archive but contains several students' files. It was read as part of the class's download.
+grade-id-team = “{ $name }” looks like a team, whose ID Moodle would ignore or mistake for a student's ID
+grade-class-archive = { $file } is named like one student's archive but contains several students' files. It was read as part of the download for the whole class.
 grade-nested-too-deep = This archive is nested too deeply in other archives. Unpack it and grade its files.
 grade-no-mark = { $name } ({ $id }) is left out: { $cause ->
     [conflict] their files have different marks.
@@ -182,7 +182,7 @@ grade-moodle-sum = Moodle's worksheet takes one mark, so the file has the sum of
 grade-moodle-ids = { $name } has two IDs, { $one } and { $other }, and so two rows. A Moodle ID is valid for only one assignment. Unless these are two different students, grade each download separately, for its own assignment.
 grade-canvas-quiz = In uploads to a quiz, Canvas joins each student's name and ID. If a name ends in a digit, put a hyphen before the ID in that file's name.
 grade-canvas-total = Canvas skips the column “{ $title }”, because “{ $words }” is the name of one of its totals. Rename the assignment here and in Canvas.
-grade-canvas-title = Canvas takes the { $id } in “{ $title }” for the ID of an assignment. If it is not an ID, change that heading.
+grade-canvas-title = Canvas reads the { $id } in “{ $title }” as an assignment ID. If it is not an ID, change that heading.
 grade-system-files = System files left out, such as .DS_Store: { $system }.
 grade-no-outline = This folder has no course.md, which says what the assignments are.
 grade-no-assignments = { $is_empty ->
@@ -192,11 +192,11 @@ grade-no-assignments = { $is_empty ->
 grade-no-column = { $title } has no column: { $why }
 grade-idle-marker = Line { $line } of course.md doesn't add a column: “(assignment)” has to be spelt exactly like that and come at the end of an item's own line.
 grade-guessed-marker = Line { $line } of course.md is taken to mark an assignment. The marker is spelt “(assignment)”, at the end of an item's own line.
-grade-course-files = Files read as the course's own: { $count }
+grade-course-files = Files treated as part of the course: { $count }
 grade-not-gradable = Only a lesson or code can be an assignment.
 grade-built-in-missing = No built-in lesson of this name was found. The name of your own lesson ends in .md.
-grade-lesson-missing = Its file is not in the course's folder.
-grade-code-needs-page = Code is graded on the page, where it runs in isolation.
+grade-lesson-missing = Its file is not in the course folder.
+grade-code-needs-page = Code is graded in the browser, where it runs in isolation.
 grade-code-title = { $is_all ->
     [yes] Raft
    *[no] Raft, stages { $stages }
@@ -243,7 +243,7 @@ grade-course-summary = Graded: { $graded } of { $rows }. Files read: { $files }.
 }
 grade-only-kit = it is Wavetank's kit, without a server
 grade-no-verdict = the sandbox gave no verdict
-grade-server-skipped = skipped, so no points were given: stage { $stages }
+grade-server-skipped = skipped stages earn no points: stage { $stages }
 grade-server-failed = stage { $stage } fails: { $verdict }
 grade-save-for = Save for { $platform }
 grade-waiting = it has not been run yet
@@ -262,12 +262,12 @@ grade-excused = excused from the new { -edit-noun } in step { $step }, and given
 }
 edit-item = the { -edit-noun } in step { $step } { $change ->
     [same] has changed, but counts as the same one. Earlier work is marked with today's key.
-    [replaced] is new. It earns nothing for students who came back to the lesson and left it open.
-    [added] was added. It earns nothing for students who haven't come back to it.
+    [replaced] is new. Students who came back to the lesson without completing this { -edit-noun } get no points for it.
+    [added] was added. Students who haven't come back to the lesson get no points for it.
     [excused] is new. Students who haven't seen it are excused.
     [undecided] has changed, so earlier work gets no mark until you decide whether it is still the same one.
-    [secondKey] has several right choices, and answers with a later one get no mark. To accept each, add “select: any”.
-   *[conflict] has two answers from different computers, which get no mark.
+    [secondKey] has several right choices, but only the first is accepted, so students who chose another right one get no mark. To accept them all, add “select: any”.
+   *[conflict] has two answers from different computers, so it gets no mark.
 }
 edit-before = Before
 edit-now = Now
@@ -285,7 +285,7 @@ edit-if-same = If it is the same { -edit-noun }, add { $count ->
     [yes] {" "}Replace each ? with the number that the choice has now, or with “none”.
    *[no] {""}
 }
-edit-if-new = If it is a new { -edit-noun } and you want to give its points to students who haven't seen it, add this line to { $file }.
+edit-if-new = If it is a new { -edit-noun } and you want to give full points for it to students who haven't seen it, add this line to { $file }.
 edit-bad-decision = { $file }:{ $line }: { $is_unfinished ->
     [yes] Replace each ? with the number that the choice has now, or with “none”.
    *[no] This line isn't a decision. Copy one from the output of “grade”, such as “same 1a2b3c4d 5e6f7a8b a=2 b=1” or “new 1a2b3c4d 5e6f7a8b”.
@@ -295,7 +295,7 @@ edit-new = New { -edit-noun }
 edit-explained = { $can_be_same ->
     [yes] “Same { -edit-noun }” marks the earlier work with today's key.{" "}
    *[no] {""}
-}“New { -edit-noun }” excuses the students who haven't seen it and gives them its points.
+}“New { -edit-noun }” excuses the students who haven't seen the { -edit-noun } and gives them full points for it.
 edit-choice-open = Choose what it is now…
 edit-choice-gone = was removed
 edit-choice-now = is now “{ $text }”
@@ -305,12 +305,12 @@ edit-unsaved = The marks below include { $count ->
 } that you made here. Save { $file } beside your lessons and publish again, so that students see the same result.
 edit-save = Save decisions
 edit-undo = Undo the last decision
-grade-other-text = done with a differently worded lesson and recognised by its runs
+grade-other-text = the work was done on a differently worded lesson and was recognised by its runs
 grade-edited = the file was edited after it was saved
 grade-no-digest = the file's digest is missing, so it was edited
 grade-outcome = step { $step }: the run { $outcome ->
     [elsewhere] begins in another state
-    [rules] switches rules of Raft
+    [rules] turns rules of Raft on or off
     [tools] uses a tool that the task does not offer
     [missed] does not reach the goal
    *[broken] can't be replayed ({ $why })

@@ -28,7 +28,7 @@ view-messages-hint = { $empty ->
 }
 view-messages-keys = Messages over time. The arrow keys move between them, and Enter highlights causes and effects.
 view-follows-entry = The path of entry { $index } from term { $term } is highlighted.
-view-cone = { $event }. Anything that is faded can't be a cause or an effect of this event.
+view-cone = { $event }. Nothing that is faded can be a cause or an effect of this event.
 chart-verb = { $what ->
     [redirects] redirects
     [noLeader] knows no leader

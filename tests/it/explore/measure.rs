@@ -293,7 +293,7 @@ fn what_makes_no_sense_is_refused_with_its_cause() {
         ("commit loss.S1-S2=1 loss.S2-S1=2", 3, "“loss.S1-S2” is given twice"),
         ("availability sites=2 site=B", 1, "fault=crashSite"),
         ("availability sites=1 fault=cutSite", 1, "at least two sites"),
-        ("availability sites=3 down=A fault=crashSite", 1, "down already"),
+        ("availability sites=3 down=A fault=crashSite", 1, "already down"),
         ("commit sites=1 vary=rtt=10,200", 1, "rtt needs at least two sites"),
         ("failover timers=fresh down=0 leader=S2", 1, "nobody leads at first"),
         ("commit vary=defaults=1,2", 2, "can't be varied"),

@@ -178,11 +178,14 @@ fn what_else_decided_a_result_is_named_with_the_parameter_to_change() {
         ("failover vary=limit=30,40,50 trials=3", "50 ms. 2 more settings are affected."),
         ("failover loss=100 trials=1", "limit of 10 s. Lower “loss”"),
         ("commit latency=31 trials=1", "round trip of 62 ms. Set clientLatency=0"),
-        ("commit sites=3 rtt=600 leader=C limit=1s trials=3", "had to step down in 3 of 3 trials. Raise “timeout”."),
+        (
+            "commit sites=3 rtt=600 leader=C limit=1s trials=3",
+            "had to step down in 3 of 3 trials. Raise “timeout”.",
+        ),
         ("availability sites=3 fault=cutSite checkQuorum=no trials=1", "cut off. With checkQuorum=yes"),
         ("availability sites=3 fault=crashSite preset=etcd trials=1", "later faults missed the leader"),
         ("failover sites=3 rtt=600 trials=1", "take longer than the election timeout. Raise “timeout”."),
-        ("availability fault=none sites=3 rtt=300 timeout=2s sessions=yes trials=1", "opens its session"),
+        ("availability fault=none sites=3 rtt=300 timeout=2s sessions=yes trials=1", "opens a session"),
         ("availability clientTimeout=600 trials=1", "Lower “clientTimeout”."),
         ("availability within=30 fault=none duration=300 trials=1", "deadline of 30 ms. Raise “within”."),
         (

@@ -188,7 +188,7 @@ fn a_torn_write_and_a_stuttering_step_are_no_damage() {
 fn gaps_are_mentioned() {
     let table = [
         ("missing-segment", "the segment before this one is missing"),
-        ("bytes-between-members", "belong to none of its members"),
+        ("bytes-between-members", "not part of its compressed data"),
     ];
     for (name, words) in table {
         let cluster_log = made(name, ".gz");

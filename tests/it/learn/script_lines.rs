@@ -229,7 +229,7 @@ fn a_file_sets_up_its_cluster_and_takes_comments() {
     for (script, line, why) in [
         ("x = 1\nservers 3", 2, "before all commands"),
         ("servers 12", 1, "from 1 to 9"),
-        ("servers 3\nstate S1:F1 1 / S2:F1 1", 2, "an earlier one gives it 3"),
+        ("servers 3\nstate S1:F1 1 / S2:F1 1", 2, "earlier line gives it a size of 3"),
         ("manual\ncrash leader", 2, "leader"),
         ("option heartbeat 1ms\nwait 60s", 2, "the limit for a script"),
     ] {
@@ -269,7 +269,10 @@ fn a_line_that_works_keeps_its_meaning_and_gets_a_warning() {
 fn a_pause_that_changes_the_story_gets_a_warning() {
     let state = "state S1:L2 12 / S2:F2 12 / S3:F2 1 / S4:F2 1 / S5:F2 1";
     let found = warnings(&format!("{state}\nkill S1"));
-    assert!(matches!(&found[..], [(2, text)] if text.contains("the state that you typed changed")), "{found:?}");
+    assert!(
+        matches!(&found[..], [(2, text)] if text.contains("the state that you typed changed")),
+        "{found:?}"
+    );
     let found = warnings("timeout S1\nkill S1\ntimeout S2");
     assert!(matches!(&found[..], [(3, text)] if text.contains("timed out first")), "{found:?}");
 

@@ -312,7 +312,10 @@ fn a_comment_at_the_end_of_a_row_is_quoted_and_changes_nothing() {
         let start = notation::start_text(&text);
         assert_eq!(notation::without_typed(&start), "S1:F3 1123 / S2:F2 112 / S3:F1 11", "{text}");
         let notes = Vec::from_iter(state.notes().iter().map(ToString::to_string)).concat();
-        assert!(notes.starts_with("Not used in line 2") && notes.contains(&format!("‘{remark}’")), "{notes}");
+        assert!(
+            notes.starts_with("Some text on line 2") && notes.contains(&format!("‘{remark}’")),
+            "{notes}"
+        );
     }
 }
 

@@ -44,7 +44,7 @@ fn a_history_that_cannot_be_read_says_why() {
         ),
         (
             &(write("[1 2]").replace(":write", ":read") + "{:type :ok, :process 0, :f :read, :value 2}"),
-            "doesn't have the key or the version",
+            "a key or a version, but this value doesn't",
         ),
         (
             &(write("1") + &write(&("[".repeat(40) + &"]".repeat(40))) + &write("2")),

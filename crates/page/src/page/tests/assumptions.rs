@@ -30,7 +30,7 @@ fn a_typed_state_shows_the_vote_that_keeps_a_second_leader_out() {
 #[test]
 fn a_start_that_causes_a_violation_gets_the_blame_and_no_rule_is_offered_as_the_cure() {
     let text = challenge("S1:L2 12 / S2:F2 1 v3 / S3:F1 1").render().text(".broken-panel");
-    assert!(text.contains("The start is to blame, not Raft") && !text.contains("Turn on"), "{text}");
+    assert!(text.contains("The starting state is to blame, not Raft") && !text.contains("Turn on"), "{text}");
 }
 
 #[test]
