@@ -58,7 +58,10 @@ fn the_same_elections_commits_and_overwrites_are_told() {
 fn no_reason_is_guessed() {
     let [_, run] = play_both("timeout S1 S2; x = 1; kill S1 S2 S3 S4 S5; restart S1 S2 S3 S4 S5", 1);
     let text: String = story(&run).iter().map(|line| format!("{}\n", line.sentence.text)).collect();
-    assert!(text.contains("not vote for S1 in term 1") && text.contains("are missing a committed value"), "{text}");
+    assert!(
+        text.contains("not vote for S1 in term 1") && text.contains("are missing a committed value"),
+        "{text}"
+    );
     assert!(run.world().servers().iter().all(|server| server.store.get("x").is_none()));
     assert!(
         !["already voted", "heartbeat", "commitIndex", "next write"].iter().any(|it| text.contains(it)),

@@ -216,7 +216,8 @@ fn etcd_logs_agree_with_endpoint_status() {
 fn votes_in_write_ahead_logs_are_counted_against_the_configuration_of_their_time() {
     let cluster_log = import_cluster(&files("etcd-3.5.1/members", &[".wal"]));
     let text: String = key_events(&cluster_log).iter().map(|line| line.sentence.to_string()).collect();
-    let led: Vec<u64> = (1..=12).filter(|term| text.contains(&format!("is the leader for term {term}:"))).collect();
+    let led: Vec<u64> =
+        (1..=12).filter(|term| text.contains(&format!("is the leader for term {term}:"))).collect();
     assert_eq!(led, Vec::from_iter(2..=9));
     assert_eq!(violated(&cluster_log), BTreeMap::new());
 }
@@ -321,7 +322,11 @@ fn faults_in_ovsdb_files_are_found_and_named() {
     let table = [
         ("vote", "One Vote", "b voted twice in term 2: for itself and for a."),
         ("entry", "Log Matching", "Entry 5 (term 1) has different contents on a and b."),
-        ("replace", "State Machine Safety", "b replaced its committed entry 10 (term 3) with an entry from term 4."),
+        (
+            "replace",
+            "State Machine Safety",
+            "b replaced its committed entry 10 (term 3) with an entry from term 4.",
+        ),
     ];
     for (fault, property, sentence) in table {
         let mut files = files("ovsdb/replaced", &[".db"]);

@@ -279,7 +279,11 @@ fn a_lesson_with_points_is_checked_as_an_assignment_too() {
     let text = file(3, "START TASK ---\nask: How many run?\nnumber: count(s: up(s))");
     assert_eq!(check(&text).warnings, []);
     assert!(check(&format!("{text}points: 2")).warnings[0].sentence().contains("can't be an assignment yet"));
-    assert!(check_lesson(&text, true, &mut |_| {}).errors[0].sentence().contains("Give this step a “start” block"));
+    assert!(
+        check_lesson(&text, true, &mut |_| {}).errors[0]
+            .sentence()
+            .contains("Give this step a “start” block")
+    );
 }
 
 #[test]

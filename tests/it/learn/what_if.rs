@@ -118,7 +118,10 @@ fn a_line_that_waits_tells_how_the_wait_ends() {
     assert!(headlines[0].contains("lead") && headlines[1].contains("applie"), "{headlines:?}");
     assert_eq!(headlines[2], "Nothing new happens.");
     let long = play("x = 1; wait 60s; wait 60s; wait 60s");
-    assert_eq!(long.lines[0].words, ["Too much has happened since this line ran, so its result can't be shown."]);
+    assert_eq!(
+        long.lines[0].words,
+        ["Too much has happened since this line ran, so its result can't be shown."]
+    );
 }
 
 #[test]

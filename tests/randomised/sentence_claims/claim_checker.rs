@@ -142,7 +142,9 @@ impl SentenceClaimChecker {
             (true, false) => format!("{first} was elected in it, and {id}, {elder}"),
             (false, true) => format!("{first}, {elder}, and {id} was elected in it"),
             (false, false) => {
-                format!("{first} and {id} were leaders for lower terms and adopted term {term} without stepping down")
+                format!(
+                    "{first} and {id} were leaders for lower terms and adopted term {term} without stepping down"
+                )
             }
         };
         let expected = format!("Term {term} has two leaders: {how}.");

@@ -43,7 +43,7 @@ export class Attachments {
 
     const files = new Map();
     for (const file of isFolder ? this.#walk(path, []) : [path]) {
-      if (!this.#folder.resolve(file) || !this.#folder.has(file)) return `${file} is not published, since it leads to no visible file within the course's folder.`;
+      if (!this.#folder.resolve(file) || !this.#folder.has(file)) return `${file} is not published, since it leads to no visible file in the course folder.`;
       const bytes = this.#folder.read(file);
       if (hasSolutions(bytes)) return `${file} is not published, since it looks like a lesson with its solutions.`;
       files.set(file, bytes);

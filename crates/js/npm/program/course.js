@@ -362,7 +362,7 @@ export class Course {
     if (link.needs === "file") return this.attachments.add(link.path);
     if (link.needs === "lesson") return this.#explainUnlisted(link.path);
     const isOutside = this.#folder.has(link.path) && !this.#folder.resolve(link.path);
-    return isOutside ? `${link.path} is not a file within the course's folder.` : this.#addRun(link.path);
+    return isOutside ? `${link.path} is not a file in the course folder.` : this.#addRun(link.path);
   }
 
   /**
@@ -401,7 +401,7 @@ export class Course {
     const plain = this.#plain(item.target);
     const paths = this.#listTranslations(plain);
     for (const path of paths) {
-      if (!this.#folder.resolve(path)) return this.#refuse(item, `${path} is not a file within the course's folder.`);
+      if (!this.#folder.resolve(path)) return this.#refuse(item, `${path} is not a file in the course folder.`);
       const text = withoutComments(this.#text(path));
       this.files.set(path, text);
       this.#checkText(path, 1, text);

@@ -398,7 +398,10 @@ mod tests {
     fn a_search_that_runs_out_of_memory_names_the_limits_that_can_be_lowered() {
         let least = StateSearchRequest { terms: 1, entries: 1, restarts: 0, held: 0, ..without_memory() };
         let why = why_not(&least);
-        assert!(why.contains("Memory ran out after") && why.ends_with("Allow more memory to search further."), "{why}");
+        assert!(
+            why.contains("Memory ran out after") && why.ends_with("Allow more memory to search further."),
+            "{why}"
+        );
         let why = why_not(&StateSearchRequest { restarts: 1, ..least });
         assert!(
             why.ends_with(&format!("or lower the limits for {}.", bound_label(SearchBoundKind::Restarts))),

@@ -196,11 +196,19 @@ fn an_entry_beyond_the_leaders_log_outlasts_heartbeats_and_is_called_hopeless_on
     exchange(&mut run, 2, 1);
     assert_eq!(found(&run, "why is it not committed"), "Why is entry 2 not committed?");
     for slot in [slot(2), slot_of(1, 2)] {
-        says(&run, RunQuestion::Committed(slot), "S1 will delete the entry if it accepts a conflicting entry");
+        says(
+            &run,
+            RunQuestion::Committed(slot),
+            "S1 will delete the entry if it accepts a conflicting entry",
+        );
         says(&run, RunQuestion::Committed(slot), "only if a server that has it is elected first");
     }
     let overtaken = "S1:F2 111 / S2:L2 12 c2 / S3:F2 12";
-    says(&by_hand(overtaken, &[]), RunQuestion::Committed(slot(3)), "never be committed because it would have to follow committed entry 2,");
+    says(
+        &by_hand(overtaken, &[]),
+        RunQuestion::Committed(slot(3)),
+        "never be committed because it would have to follow committed entry 2,",
+    );
     let unsound = by_hand(overtaken, &[Rule::LogUpToDate]);
     assert!(!QuestionAtEvent::from(RunQuestion::Committed(slot(3))).answer(&unsound).text.contains("never"));
 }
