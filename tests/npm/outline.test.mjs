@@ -98,7 +98,7 @@ test("nothing that may be a lesson is published as a reading", (t) => {
   assert.deepEqual([status, existsSync(place.at("site"))], [1, false]);
   for (const name of [...Object.keys(drafts), "half.md", "marked.md"]) assert.match(stderr, new RegExp(`${name}:\\d+: (?!warning)`));
   assert.match(stderr, /key\.md:4: warning: This line looks like a part of a lesson/);
-  assert.match(stderr, /outside\.md is not a file within/);
+  assert.match(stderr, /outside\.md is not a file in/);
   assert.equal(createCourse(t, { "answers.md": "# Answers\n\nB, then A.\n" }).publish().status, 1);
 });
 

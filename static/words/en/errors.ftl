@@ -192,7 +192,7 @@ error-state-no-terms = in ‘{ $part }’, the entries ‘{ $text }’ have no t
 error-state-columns = ‘{ $part }’ looks like a heading for the numbers below it, but it is not clear what each number means; write rows like ‘S1: last term 2, last index 3’, or remove the heading if the numbers are logs
 error-state-last-half = { $server } needs a log, or both the term and the index of its last entry (each at least 1), as in ‘S1: last term 2, last index 3’
 error-state-last-differs = { $server }'s log ends at index { $index } with term { $term }, which does not match the last term or last index that you gave
-error-state-last-high = the last index is above { $most }; an election depends only on the order of the last indexes, so write smaller indexes in the same order
+error-state-last-high = the last index is above { $most }; an election depends only on whose last index is higher, so use smaller indexes that compare the same way
 error-state-commit-no-log = { $server } has a commitIndex, but its log is not known; give the log, or leave the commitIndex out
 error-state-entries = { $server } has { $entries } entries; the maximum is { $most }
 error-state-terms-fall = { $server }'s log is out of order; the terms of its entries cannot decrease
@@ -429,7 +429,7 @@ error-servers-differ = The initial state has { $start } { $start ->
 }, but `servers` is { $servers }. Leave `servers` out, or make them match.
 error-seed-not-safe = The seed { $seed } is not a whole number from 0 to { $safe }. Pass seeds above that, up to { $most }, as a bigint or a string.
 error-number = { $name } must be a number from { $least } to { $most }.
-error-not-a-command = A command is a text, such as "elect S3 by S4 S5".
+error-not-a-command = A command must be a string, such as "elect S3 by S4 S5".
 error-not-a-state = A state is a string such as "S1:L2 112 c1 / S2:F2 11 / S3:x1 1".
 error-run-too-far = A run can last at most { $most } ms, and this one has reached { $ms } ms.
 error-run-full = This run has exceeded the limit of { $most } events.

@@ -346,7 +346,7 @@ game-proof-copies-more = Your { $payment } is on { $servers }.
 game-proof-votes = A new leader needs a majority too, and two majorities always overlap.
 game-proof-votes-more = { $voter } is in both, and the election restriction makes it deny its vote to { $candidate }.
 game-proof-figure-8 = The fifth rule keeps that voter from being fooled as in Figure 8.
-game-proof-figure-8-more = The bank now waits until a majority has a payment from the leader’s current term, so a log without { $payment } can’t end in a higher term.
+game-proof-figure-8-more = A receipt now requires a majority to have a payment from the current term, so no log without { $payment } can look more up to date.
 game-proof = So every future leader will have { $payment }, and none will overwrite it.
 game-proof-more = Two more rules were on all along: a server votes only once per term, and it rejects a leader from a lower term.
 

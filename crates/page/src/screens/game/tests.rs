@@ -132,7 +132,7 @@ fn the_last_screen_comes_after_a_failed_attempt_and_the_two_majorities() {
     play(game, "p1c13e21");
     assert!(press(game, Input::Next).ends_with("Your Bike $50 is on S1 and S3."));
     assert!(press(game, Input::Next).contains("S1 is in both"));
-    assert!(press(game, Input::Next).ends_with("a log without Bike $50 can’t end in a higher term."));
+    assert!(press(game, Input::Next).ends_with("no log without Bike $50 can look more up to date."));
     assert!(press(game, Input::Back).contains("S1 is in both"));
     game.handle(Input::Next);
     assert!(press(game, Input::Next).contains("only once per term"));
