@@ -49,7 +49,7 @@ fn a_starter_gets_a_first_verdict_and_is_never_overwritten() {
         assert_eq!(code, 1);
         assert_says(
             &out,
-            &["Stage 1, Vote: FAILED", "(adoptHigherTerm)", "One input shows it", "does nothing"],
+            &["Stage 1, Vote: FAILED", "(adoptHigherTerm)", "One input is enough", "does nothing"],
         );
         assert_says(&out, &["first `npm install ./wavetank.tgz`, and then `npx wavetank`"]);
         let again = in_folder(&folder, &format!("new {language} raft"));
@@ -72,7 +72,7 @@ fn a_failure_is_the_same_every_time_and_goes_to_json_junit_and_a_run() {
     assert!(whole_run.contains("| asked by S") && !whole_run.contains('\x1b'), "{whole_run}");
     assert_says(
         &out,
-        &["it has already voted for", "Figure 2, RequestVote, step 2", "| asked by S", "2 inputs show it"],
+        &["it has already voted for", "Figure 2, RequestVote, step 2", "| asked by S", "2 inputs are enough"],
     );
     assert!(!out.contains('\x1b'));
     assert_eq!(test("--threads 3").out, out);

@@ -64,7 +64,7 @@ mod tests {
         saved.set_server("javascript", "let x;\n");
         assert_eq!(found("a.json", &saved.to_file()), "python x = 1, javascript let x;");
         assert_eq!(found("b/Server.PY", "y = 2\r\n"), "python y = 2");
-        assert!(found("c.js", &" ".repeat(CODE_MAX + 1)).contains("more than 200,000 bytes"));
+        assert!(found("c.js", &" ".repeat(CODE_MAX + 1)).contains("limit of 200,000 bytes"));
 
         for [(name, server), (_, kit)] in [PYTHON, JAVASCRIPT] {
             assert!(found(name, kit).contains("kit"), "{name}");

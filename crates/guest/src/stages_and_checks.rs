@@ -40,7 +40,7 @@ impl CourseStage {
             CourseStage::Follow => "the rest of the AppendEntries handler",
             CourseStage::Commit => "commands, nextIndex, matchIndex, committing and applying",
             CourseStage::Survive => "saving term, vote and log",
-            CourseStage::Storm => "no rule, but long runs with all faults at once",
+            CourseStage::Storm => "nothing new; this stage tests long runs with every kind of fault",
         }
     }
 }

@@ -326,7 +326,7 @@ mod tests {
             (r#"{"explode":"S1"}"#, "unknown variant `explode`"),
             (r#"{"crash":"<b>"}"#, "not a server"),
             (r#"{"crash":"S1","restart":"S2"}"#, "names crash and restart"),
-            ("{}", "names no action"),
+            ("{}", "doesn't name an action"),
             (r#"{"crash":{"server":"S1","when":5}}"#, "unknown field `when`"),
             (r#"{"setOptions":{"heartbeat":5}}"#, "unknown field `heartbeat`"),
             ("null", "not an action"),

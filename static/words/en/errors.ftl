@@ -411,7 +411,7 @@ error-refused = Nothing was done: { $why }.
 error-panic = Wavetank failed ({ $why }, { $place }). This is a bug in the library, not in your code or in Raft. The error's `recording` reproduces it.
 error-not-an-action = This is not an action: { $why }. An action looks like { "{" }crash: "S1"{ "}" }; see the documentation.
 error-one-action = { $count ->
-    [0] it names no action
+    [0] it doesn't name an action
    *[other] it has to name a single action, but names { $names }
 }
 error-seek = seek takes { "{" }event: number{ "}" }, { "{" }ms: time{ "}" }, "start" or "end".

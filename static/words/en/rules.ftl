@@ -3,19 +3,19 @@
 # A rule in one clause: it follows a colon, or is a label.
 rule-title = { $rule ->
     [stepDownOnHigherTerm] a server that sees a higher term becomes a follower
-    [dropStaleReplies] replies to requests from older terms are ignored
+    [dropStaleReplies] replies to requests from lower terms are ignored
     [randomisedTimeouts] election timeouts are chosen at random from a range
     [voteTimerOnlyOnGrant] a vote request resets the election timer only if the vote is granted
     [appendTimerOnlyCurrent] AppendEntries resets the election timer only if its term is current
-    [refuseStaleVoteRequest] vote requests from older terms are denied
+    [refuseStaleVoteRequest] vote requests from lower terms are denied
     [oneVotePerTerm] a server votes for at most one candidate per term, first come, first served
     [voteKeptWithinTerm] a server keeps its vote until the term ends
     [logUpToDate] a candidate gets a vote only if its log is at least as up to date as the voter's
-    [lastTermFirst] the log whose last entry has the later term is more up to date
+    [lastTermFirst] the log whose last entry is from the higher term is more up to date
     [lengthBreaksTies] if two logs end with the same term, the longer one is more up to date
     [quorumOfAll] a candidate needs votes from a majority of all voters, including crashed ones
-    [candidateStepsBack] a candidate that hears from the leader of its term becomes a follower
-    [refuseStaleAppend] AppendEntries from older terms are rejected
+    [candidateStepsBack] a candidate that hears from the leader for its term becomes a follower
+    [refuseStaleAppend] AppendEntries from lower terms are rejected
     [prevLogIndex] AppendEntries is rejected if the log has no entry at prevLogIndex
     [prevLogTerm] AppendEntries is rejected if the entry at prevLogIndex has a different term
     [heartbeatChecked] a heartbeat must pass the same consistency check as any other AppendEntries
@@ -45,7 +45,7 @@ rule-title = { $rule ->
     [learnersNotCounted] non-voting members (learners) receive the log but do not count towards majorities
     [learnersCatchUpFirst] a new server becomes a voter only after it has caught up
     [leaderOutsideNotCounted] a leader that is not part of the configuration does not count itself
-    [removedLeaderStepsDownAfterCommit] a leader that removes itself keeps leading until the change is committed
+    [removedLeaderStepsDownAfterCommit] a leader that removes itself remains leader until the change is committed
     [snapshotOnlyIfNewer] a snapshot that covers nothing beyond commitIndex is ignored
     [snapshotKeepsSuffix] installing a snapshot keeps the log entries that follow it
     [snapshotCarriesConfiguration] a snapshot includes the configuration
@@ -64,19 +64,19 @@ rule-title = { $rule ->
 # What happens while a rule is off, behind "Off:".
 rule-turned-off = { $rule ->
     [stepDownOnHigherTerm] a candidate or leader that sees a higher term adopts it but keeps its role.
-    [dropStaleReplies] replies to requests from older terms are processed like current ones.
+    [dropStaleReplies] replies to requests from lower terms are processed like current ones.
     [randomisedTimeouts] every election timeout is the shortest value in the range.
     [voteTimerOnlyOnGrant] every vote request resets the election timer, even if the vote is denied.
-    [appendTimerOnlyCurrent] AppendEntries from older terms reset the election timer too.
-    [refuseStaleVoteRequest] vote requests from older terms are processed as if they were current.
+    [appendTimerOnlyCurrent] AppendEntries from lower terms reset the election timer too.
+    [refuseStaleVoteRequest] vote requests from lower terms are processed as if they were current.
     [oneVotePerTerm] a server may vote for several candidates in the same term.
     [voteKeptWithinTerm] a server forgets its vote when it steps down without changing its term. It also forgets its vote when it hears from the leader for its term, even if it rejects that leader's entries.
     [logUpToDate] votes are granted regardless of the candidate's log.
     [lastTermFirst] only the lengths of the two logs are compared.
     [lengthBreaksTies] only the terms of the two logs' last entries are compared.
     [quorumOfAll] a candidate needs votes only from a majority of the servers that have answered.
-    [candidateStepsBack] a candidate that hears from the leader of its term remains a candidate.
-    [refuseStaleAppend] AppendEntries from older terms are processed as if they were current.
+    [candidateStepsBack] a candidate that hears from the leader for its term remains a candidate.
+    [refuseStaleAppend] AppendEntries from lower terms are processed as if they were current.
     [prevLogIndex] new entries are appended to the end of the log even if the entry that should come before them is missing.
     [prevLogTerm] the entry at prevLogIndex may have any term.
     [heartbeatChecked] heartbeats skip the consistency check, and leaderCommit applies to the follower's whole log.

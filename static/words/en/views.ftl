@@ -182,12 +182,12 @@ proof-election = election in term { $term }
 proof-witness = witness { $server }
 proof-own-vote = candidate
 proof-answer = { $refuses ->
-    [yes] denies { $candidate }
+    [yes] denies its vote
    *[no] votes for { $candidate }
 }
 proof-candidate-log = { $has ->
     [yes] { $server } has it too
-   *[no] { $server } lacks it
+   *[no] { $server } doesn't have it
 }
 proof-keeping = { $fate ->
     [late] voted first
@@ -221,7 +221,7 @@ proof-holds = { $link ->
 proof-broken = { $link ->
     [order] { $server } voted before it had { $entry }.
     [persistence] { $server } had lost { $entry } by the election.
-   *[comparison] { $server } voted for { $candidate }, which lacked it.
+   *[comparison] { $server } voted for { $candidate }, which didn't have it.
 }
 proof-no-witness = { $is_broken ->
     [yes] No server is in both groups.
@@ -231,8 +231,8 @@ proof-unknown = The recent events don't show this.
 proof-own-log = { $server } itself is the candidate.
 proof-granted = { $server } voted for { $candidate }, which had it too.
 proof-refused = { $lacks ->
-    [yes] { $server } denied { $candidate }, which lacked it.
-   *[no] { $server } compared logs and denied { $candidate } its vote.
+    [yes] { $server } denied its vote to { $candidate }, which didn't have the entry.
+   *[no] { $server } compared logs and denied its vote to { $candidate }.
 }
 proof-no-election = No election has followed the commit of { $entry }.
 proof-outcome = { $outcome ->

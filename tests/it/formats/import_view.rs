@@ -197,7 +197,7 @@ fn what_is_beyond_the_limits_of_a_file_is_counted() {
     };
     let view = view(&(1..=1100).map(line).collect::<String>());
     assert_eq!(view.servers.len(), 1024);
-    assert!(view.files[0].contains("76 records beyond the limit of 1024 names"), "{}", view.files[0]);
+    assert!(view.files[0].contains("76 records beyond the limit of 1024 server names"), "{}", view.files[0]);
 }
 
 #[test]

@@ -116,7 +116,7 @@ fn what_differs_at_the_end_is_reported() {
         "{text}"
     );
     assert!(
-        text.contains(&format!("{leader} is the leader of term")) && text.contains("and down in term"),
+        text.contains(&format!("{leader} is the leader for term")) && text.contains("and down in term"),
         "{text}"
     );
     assert!(text.contains("The value of ‘z’ is ‘2’ in A and missing in B."), "{text}");

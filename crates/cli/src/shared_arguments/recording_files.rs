@@ -125,13 +125,13 @@ pub fn read_recording(path: &InputFile) -> Result<Recording, CliError> {
 pub fn parse_recording(name: &Path, text: &str) -> Result<Recording, CliError> {
     if let runs @ 2.. = runs_in(text).len() {
         let advice = "Save one line as a file of its own, or add the whole file on the page under Runs.";
-        return Err(file_error(name, format!("this file holds {runs} runs, one in each line. {advice}")));
+        return Err(file_error(name, format!("this file holds {runs} runs, one on each line. {advice}")));
     }
 
     let document =
         RunDocument::from_text(text).map_err(|why| file_error(name, describe_document_error(&why)))?;
     let branch = document.branches.into_iter().nth(document.current as usize);
-    let branch = branch.ok_or_else(|| file_error(name, "there is no branch in it."))?;
+    let branch = branch.ok_or_else(|| file_error(name, "it doesn't contain a branch."))?;
     warn_of_older_semantics(name, &branch)?;
     Ok(branch.recording)
 }

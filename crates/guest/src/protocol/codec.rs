@@ -212,7 +212,7 @@ impl ProtocolCodec {
     }
 
     fn optional_server(&self, object: &Value, name: &str) -> DecodeResult<Option<ServerId>> {
-        let server = || self.server(&object[name], name).map_err(|why| format!("{why}. Nobody is null"));
+        let server = || self.server(&object[name], name).map_err(|why| format!("{why}. Use null for no server"));
         (!object[name].is_null()).then(server).transpose()
     }
 
@@ -346,7 +346,7 @@ impl ProtocolCodec {
                 }
                 _ => {
                     return Err(
-                        "it replies, but no message came. A later reply needs its request's `id`".into()
+                        "it replies without having received a message. A later reply needs its request's `id`".into()
                     );
                 }
             };
@@ -424,7 +424,7 @@ impl ProtocolCodec {
                 append_reply(json, asked, *prev_index, entries.len() as u64)?
             }
             ("RequestVoteReply" | "PreVoteReply" | "AppendEntriesReply", _) => {
-                return Err("the receiver has sent no such request that is still unanswered".into());
+                return Err("the receiver isn't waiting for a reply to such a request".into());
             }
             // In term 0, it means nothing to our servers.
             _ => return Ok((Term(0), MessageBody::UNKNOWN)),
@@ -456,7 +456,7 @@ impl<'a> MessageDecodingContext<'a> {
 
     fn find_request(&self, id: u64) -> DecodeResult<&'a UnansweredRequest> {
         let request = self.open.iter().find(|request| request.id == id);
-        request.ok_or_else(|| format!("it replies to the request with `id` {id}, which is not unanswered"))
+        request.ok_or_else(|| format!("it replies to the request with `id` {id}, which isn't waiting for a reply"))
     }
 
     /// Guesses which earlier request a reply without an id answers: the oldest of that type, preferring one

@@ -314,14 +314,14 @@ impl GuestTestFailure {
             text.push(' ');
         }
         text += &match self.inputs {
-            0 => "The start shows it:\n".into(),
-            1 => "One input shows it:\n".into(),
-            inputs if inputs < self.script.len() => format!("{inputs} inputs show it:\n"),
-            inputs => format!("The steps up to the deciding one, of {inputs} in the run:\n"),
+            0 => "It happens when the server starts:\n".into(),
+            1 => "One input is enough to show it:\n".into(),
+            inputs if inputs < self.script.len() => format!("{inputs} inputs are enough to show it:\n"),
+            inputs => format!("The run has {inputs} inputs. These steps lead up to the deciding step:\n"),
         };
 
         text.extend(self.script_with_lines().iter().map(FailureTranscriptStep::to_text));
-        text += "A log is shown by the terms of its entries.\n";
+        text += "Each log is shown as a list of its entries' terms.\n";
         text.extend(self.remarks.iter().map(|remark| format!("\n{remark}\n")));
         text
     }

@@ -345,7 +345,7 @@ fn every_option_is_listed_and_can_be_set() {
         ("set lease on", "Nothing to do: that is already the case."),
         (
             "set lease maybe",
-            "lease takes on or off, not ‘maybe’. Once a majority has replied, a leader may answer reads on its own",
+            "lease takes on or off, not ‘maybe’. Once a leader has received replies from a majority",
         ),
         ("set election 300-150ms", "Nothing was done: the election range 300 ms to 150 ms is reversed"),
         ("set heartbeat soon", "heartbeat takes a time such as 50ms or 1.5s"),

@@ -32,7 +32,7 @@ fn a_rule_that_is_turned_off_points_to_its_example_and_is_named_in_words() {
 
     act(&tab, json!({ "setRules": ["oneVotePerTerm"] }));
     let page = tab.render();
-    page.assert_says("[data-row=oneVotePerTerm] .warning", "‘Show me’ opens a run ");
+    page.assert_says("[data-row=oneVotePerTerm] .warning", "Press ‘Show me’ to open a run ");
     page.assert_says("[data-row=oneVotePerTerm] .warning", "‘Hunt from here’");
     page.assert_says(".caption", "off: ‘a server votes for at most one candidate");
 }
