@@ -143,7 +143,7 @@ fn a_sheet_reads_a_file_and_first_shows_what_it_read() {
     assert!(wavetank(&["sheet", &path]).err.contains("can't be read"));
     fs::write(&path, "Question 2\n\nS1 (leader, term 2): 1 2 c1\nS2: -\nS3: *\n").unwrap();
 
-    let reading = "How was the state read?
+    let reading = "How did Wavetank interpret the state?
   S1: leader, term 2, commitIndex 1, log 1 2.
   S2: follower, empty log.
   S3: follower, any log.

@@ -246,7 +246,7 @@ test("a run is written in a worker: it can be cancelled, a second one works, and
 
   await page.route("**/worker*.js", (route) => route.fulfill({ contentType: "text/javascript", body: 'postMessage({ message: "unreachable" })' }));
   await page.locator("[data-do=export-save]").click();
-  await dialog(page).getByText(/The worker failed \(unreachable\)\. Your run is not affected/).waitFor();
+  await dialog(page).getByText(/The background worker failed \(unreachable\)\. Your run is not affected/).waitFor();
 });
 
 test("text and PNG go to the clipboard; where it is refused, a sentence says what to do", async (t) => {

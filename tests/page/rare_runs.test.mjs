@@ -70,7 +70,7 @@ test("exports, links and files say what the browser refused", async (t) => {
   await page.evaluate(() => delete window.Worker);
   await showPanel(page, "Search");
   await button(page, "Hunt from here").click();
-  await shows(page, "The worker could not be started.");
+  await shows(page, "The background worker could not be started.");
 
   const dataTransfer = await page.evaluateHandle(() => {
     const data = new DataTransfer();
@@ -150,7 +150,7 @@ test("a lesson of one's own says when it cannot be stored, solved, linked or jud
   await shows(page, "The search didn't find a solution within its limits, but there may still be one.");
   await page.route(/worker-\w+\.js/, (route) => route.fulfill({ contentType: "text/javascript", body: 'postMessage("damaged")' }));
   await button(page, "Hint").click();
-  await shows(page, /^The search could not run\. The worker's answer could not be read: /);
+  await shows(page, /^The search could not run\. The background worker's answer could not be read: /);
   await does(page, "show-lessons").click();
   await does(page, "own-share").click();
   await shows(page, "This lesson is too long for a link. Save it as a file instead.");

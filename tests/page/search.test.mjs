@@ -41,7 +41,7 @@ test("a worker that cannot read its job or fails to load is reported", async (t)
     };
   });
   await search(page);
-  await page.getByText("The worker could not read its job: expected value at line 1 column 1.").waitFor();
+  await page.getByText("The background worker could not read its job: expected value at line 1 column 1.").waitFor();
 
   await page.context().route("**/worker*.js", (route) => route.abort());
   await search(page);

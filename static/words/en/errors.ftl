@@ -178,7 +178,7 @@ error-state-sentence = ‘{ $part }’ may change the answers but could not be a
 error-state-twice = ‘{ $part }’ is a second row for { $server }; say everything about a server in one row, as in ‘S1 (leader): 1 1 2’
 error-state-two-headers = ‘{ $part }’ and the row of indexes before it begin at different indexes; keep only one of the two rows
 error-state-number = in ‘{ $part }’, it is not clear what the number in ‘{ $text }’ means; remove it, or write the row like ‘S1 (term 3, commitIndex 2): 1 1 2’
-error-state-mixed = in ‘{ $part }’, ‘{ $text }’ is not written like the entries; write only their terms, as in ‘S1 (leader): 1 1 2’
+error-state-mixed = ‘{ $text }’ has a different format from the other entries in ‘{ $part }’; write only the term of each entry, as in ‘S1 (leader): 1 1 2’
 error-state-two-values = { $server } has more than one { $field ->
     [last] last entry
     [role] role

@@ -680,7 +680,7 @@ panel-branch-from-start = Branches off ‘{ $from }’ at the start; { $length }
 panel-branch-from = Branches off ‘{ $from }’ at { $at }; { $length }
 panel-branch-show = { $current ->
     [yes] This is the current branch
-   *[no] Show this branch where you left it
+   *[no] Return to the moment when you left this branch
 }
 panel-branch-rename = Rename
 panel-branch-rename-it = Rename { $branch }
@@ -762,7 +762,7 @@ panel-run-open = { $copy ->
     [yes] Open a copy
    *[no] Open
 }
-panel-run-open-hint = Open this run where you left it
+panel-run-open-hint = Open this run at the moment when you left it
 panel-run-duplicate = Duplicate
 panel-run-duplicate-hint = Make a copy of this run
 panel-run-save = Save as file

@@ -679,11 +679,11 @@ run-file-too-large = The file is { $megabytes } MB; the maximum for a run is { $
 run-file-unreadable = The file could not be read. Choose it again.
 
 # The worker, which searches, shrinks and exports. Bounds are called as in the form of the search.
-run-not-a-job = The worker could not read its job: { $why }.
-run-no-worker = The worker could not be started. Check that the browser allows workers.
+run-not-a-job = The background worker could not read its job: { $why }.
+run-no-worker = The background worker could not be started. Check that your browser allows Web Workers.
 run-worker-not-loaded = The background worker could not be loaded ({ $why }). Check your connection.
-run-worker-failed = The worker failed ({ $why }). Your run is not affected. Try again.
-run-worker-unreadable = The worker's answer could not be read: { $why }.
+run-worker-failed = The background worker failed ({ $why }). Your run is not affected. Try again.
+run-worker-unreadable = The background worker's answer could not be read: { $why }.
 
 run-goal = The goal cannot be used ({ $why }).
 run-found-and-lost = A run was found, but it cannot be replayed: { $why }. This is a bug in the page.
@@ -695,27 +695,27 @@ run-search-no-within = No: it never happens within these limits ({ $states } { $
     [one] state
    *[other] states
 } explored). To search further, raise the limits for { $bounds }.
-run-search-steps = Not within { $steps } { $steps ->
+run-search-steps = No such run exists within { $steps } { $steps ->
     [one] move
    *[other] moves
 } ({ $states } { $states ->
     [one] state
    *[other] states
 } explored). Allow more moves to find longer runs.
-run-search-memory = Not within { $steps } { $steps ->
+run-search-memory = No such run exists within { $steps } { $steps ->
     [one] move
    *[other] moves
 }. Memory ran out after { $states } { $states ->
     [one] state
    *[other] states
 }. Allow more memory to search further.
-run-search-memory-or = Not within { $steps } { $steps ->
+run-search-memory-or = No such run exists within { $steps } { $steps ->
     [one] move
    *[other] moves
 }. Memory ran out after { $states } { $states ->
     [one] state
    *[other] states
-}. To search further, allow more memory or lower the limits for { $bounds }.
+}. To search for longer runs, allow more memory or lower the limits for { $bounds }.
 run-hunt-violated = { $property } is already violated here. Go back to a moment before the violation. If a rule is off, you can also turn it on and replay the run.
 run-search-bound = { $bound ->
     [terms] new terms

@@ -12,7 +12,7 @@ sheet-assumptions = The cluster has { $servers ->
     [one] 1 server
    *[other] { $servers } servers
 }. All rules are on, no message is in flight, there is no partition, and crashed servers may restart.
-sheet-definitions = Each cell holds an entry's term. An entry is safe if every future leader has it, doomed if no future leader has it, and open otherwise. The leader has just been elected, and it repairs logs by going back one entry at a time.
+sheet-definitions = Each cell holds an entry's term. An entry is safe if every future leader will have it, doomed if no future leader will have it, and open otherwise. The leader has just been elected, and it repairs logs by going back one entry at a time.
 sheet-server = { $server }: { $role ->
     [leader] leader
     [candidate] candidate
@@ -32,7 +32,7 @@ sheet-server = { $server }: { $role ->
    *[terms] log { $terms }.
 }
 sheet-question = { $question ->
-    [reading] How was the state read?
+    [reading] How did Wavetank interpret the state?
     [occurs] Can this state occur?
     [elections] Who can win an election in a new term, and with whose votes?
     [entries] Is each entry safe, open or doomed?

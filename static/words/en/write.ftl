@@ -51,7 +51,7 @@ write-hint = { $is_first ->
    *[no] Another hint
 }
 write-take-part = Skip: take our part for this stage
-write-skip-cost = If you hand in your code, a skipped stage earns nothing.
+write-skip-cost = A skipped stage earns no points when you hand in your code.
 write-no-class = Our part can't be added because this code doesn't have the starter code's Server class.
 
 ## Assignments
@@ -63,7 +63,7 @@ write-stage-list = { $count ->
 write-asked = Your task: { $stages }
 write-all-passed = You have passed { $stages }. If you change your code, test it again.
 write-missing = Not passed yet: { $stages }.
-write-skipped = You skipped { $stages }. A skipped stage earns nothing.
+write-skipped = You skipped { $stages }. A skipped stage earns no points.
 
 ## Results
 

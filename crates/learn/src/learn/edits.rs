@@ -58,7 +58,15 @@ impl ItemChange {
     /// Selects the variant of a message.
     #[must_use]
     pub fn name(self) -> &'static str {
-        ["same", "replaced", "added", "excused", "undecided", "secondKey", "conflict"][self as usize]
+        match self {
+            ItemChange::Same => "same",
+            ItemChange::Replaced => "replaced",
+            ItemChange::Added => "added",
+            ItemChange::Excused => "excused",
+            ItemChange::Undecided => "undecided",
+            ItemChange::SecondKey => "secondKey",
+            ItemChange::Conflict => "conflict",
+        }
     }
 }
 
@@ -169,7 +177,7 @@ impl ItemEdit {
     pub fn print_options(&self, decisions: &Decisions) -> String {
         let mut text = String::new();
         for earlier in &self.before {
-            text += &earlier.wording.print(&say!("edit-before").to_string(), &|at| choice_letter(at).into());
+            text += &earlier.wording.print(&say!("edit-before").to_string(), &choice_letter);
             if !earlier.remark.is_empty() {
                 text += &format!("\n    {}", earlier.remark.trim());
             }

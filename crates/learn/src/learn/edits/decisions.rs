@@ -24,10 +24,10 @@ pub enum Decision {
     New { before: Vec<String>, now: String },
 }
 
-/// Returns the letter of an earlier choice. Today's choices have numbers.
+/// Returns the letter of an earlier choice; after z come aa, bb and so on. Today's choices have numbers.
 #[must_use]
-pub fn choice_letter(index: usize) -> char {
-    char::from_u32(u32::from(b'a') + index as u32).unwrap_or('?')
+pub fn choice_letter(index: usize) -> String {
+    ('a'..='z').cycle().nth(index).map(String::from).unwrap_or_default().repeat(index / 26 + 1)
 }
 
 impl fmt::Display for Decision {
@@ -53,7 +53,7 @@ impl Decision {
         let id = |word: &&str| {
             (word.len() == 8 && word.bytes().all(|it| it.is_ascii_hexdigit())).then(|| word.to_string())
         };
-        let fate = |(at, word): (usize, &&str)| match word.strip_prefix(choice_letter(at))? {
+        let fate = |(at, word): (usize, &&str)| match word.strip_prefix(&choice_letter(at))? {
             "=none" => Some(ChoiceFate::Removed),
             rest => rest.strip_prefix('=')?.parse::<usize>().ok()?.checked_sub(1).map(ChoiceFate::Kept),
         };
@@ -135,5 +135,19 @@ impl Decisions {
             }
             Decision::Same { .. } => false,
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{ChoiceFate, Decision};
+
+    #[test]
+    fn a_decision_about_more_choices_than_letters_is_read_back() {
+        let choices = (0..60).map(ChoiceFate::Kept).collect();
+        let decision = Decision::Same { before: "0123abcd".into(), now: "4567abcd".into(), choices };
+        let line = decision.to_string();
+        assert!(line.contains(" z=26 aa=27 bb=28 "), "{line}");
+        assert_eq!(Decision::parse(&Vec::from_iter(line.split_whitespace())), Some(decision));
     }
 }

@@ -75,7 +75,7 @@ fn a_search_says_whether_a_goal_can_be_reached_and_which_limits_stopped_it() {
             "Figure 8: an entry of an older term on a majority",
             "termAt(S1, 2) = 3",
             [1, 0, 0, 0, 3],
-            "Not within 3 moves (226 states explored). Allow more moves to find longer runs.",
+            "No such run exists within 3 moves (226 states explored). Allow more moves to find longer runs.",
         ),
     ] {
         let page = search(
@@ -94,7 +94,7 @@ fn with_all_rules_on_a_new_cluster_never_has_two_leaders_in_a_term() {
     let never = answer(&[2, 1, 0, 0]);
     let states = never.strip_prefix("No: it never happens within these limits (").unwrap().split(' ').next();
     assert!(states.unwrap().replace(',', "").parse::<u32>().unwrap() > 50, "{never}");
-    assert!(answer(&[4, 1, 0, 0, 2]).starts_with("Not within 2 moves"));
+    assert!(answer(&[4, 1, 0, 0, 2]).starts_with("No such run exists within 2 moves"));
 }
 
 #[test]

@@ -202,7 +202,7 @@ fn the_last_stage_passes_all_and_leads_to_a_storm_and_to_real_processes() {
 fn asked_stages_have_no_skip_and_handing_in_names_those_that_earn_nothing() {
     let write = WriteTab::open("python", CourseStage::Vote, PYTHON);
     let page = write.render();
-    page.assert_says(".write-guide", "If you hand in your code, a skipped stage earns nothing.");
+    page.assert_says(".write-guide", "A skipped stage earns no points when you hand in your code.");
     assert!(page.has("[data-do=take-part]"));
     TAKEN_PARTS.set(vec![1]);
     write.screen.code.update(|code| code.set_passed(LANGUAGES[0], CourseStage::Vote, true));
@@ -213,7 +213,7 @@ fn asked_stages_have_no_skip_and_handing_in_names_those_that_earn_nothing() {
     assert_eq!(page.text(".write-asked"), "Your task: stages 1, 2 and 3");
     assert!(!page.has("[data-do=take-part]"));
     assert_eq!(page.text("[data-stages=missing]"), "Not passed yet: stages 2 and 3.");
-    assert_eq!(page.text("[data-stages=skipped]"), "You skipped stage 1. A skipped stage earns nothing.");
+    assert_eq!(page.text("[data-stages=skipped]"), "You skipped stage 1. A skipped stage earns no points.");
     assert!(page.has(".write-hand-in [data-do=hand-in]"));
 }
 
