@@ -4,7 +4,7 @@
 use crate::timeline::{Recording, StartState};
 
 /// The digest of each corrected lesson, with the released one.
-const VERSIONS: [(&str, &str); 14] = [
+const VERSIONS: [(&str, &str); 16] = [
     // `figure-8`, and its students' copy.
     ("2043a51c", "1ea29002"),
     ("752c4180", "8baac959"),
@@ -26,6 +26,9 @@ const VERSIONS: [(&str, &str); 14] = [
     // `proof`, and its students' copy.
     ("07e385e2", "f7475840"),
     ("e89afe10", "ad5dffbc"),
+    // `reconfiguration`, and its students' copy.
+    ("20f934e3", "3d720ba2"),
+    ("71a94701", "6fac166e"),
 ];
 
 /// The start states that a task has in different releases, by the version of its lesson.
