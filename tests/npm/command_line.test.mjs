@@ -52,7 +52,7 @@ const CASES = [
   ["a script that goes astray", "wavetank run astray.txt", 1, { stdout: /stopped in line 2: .*The state is S1:C1/ }],
   ["the same as JSON", "wavetank run - --json <astray.txt", 1, { stdout: /"unmet":\{"line":2,/ }],
   ["a script that violates a property", "printf 'rule oneVotePerTerm off\\nelect S1 by S2 S3\\nelect S4 by S3 S5' | wavetank run -", 1, { stdout: /Election Safety was violated/ }],
-  ["an example instead of a script", "wavetank run figure-8", 2, { stderr: /^error: figure-8: there is no such file\. .*Examples/ }],
+  ["a script that doesn't exist", "wavetank run figure-9", 2, { error: /figure-9.*example/ }],
   ["an impossible line", "echo 'replicate S1' | wavetank run -", 2, { stderr: /^error: -: line 1: .*not a leader/ }],
   ["the story before an impossible line", "printf 'timeout S1\\ncrash S2\\ncrash S2' | wavetank run -", 2, { stdout: /S2 crashes/, stderr: /^error: -: line 3: / }],
   ["the verdict on rounds", "printf 'elect S1\\npropose S1 x = 2' | wavetank run -", 0, { stdout: /held\.\nx = 2 can still be kept or lost\.\n.*can win the next election/ }],

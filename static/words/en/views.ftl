@@ -182,7 +182,7 @@ proof-election = election in term { $term }
 proof-witness = witness { $server }
 proof-own-vote = candidate
 proof-answer = { $refuses ->
-    [yes] denies its vote
+    [yes] denies vote
    *[no] votes for { $candidate }
 }
 proof-candidate-log = { $has ->
@@ -231,7 +231,7 @@ proof-unknown = The recent events don't show this.
 proof-own-log = { $server } itself is the candidate.
 proof-granted = { $server } voted for { $candidate }, which had it too.
 proof-refused = { $lacks ->
-    [yes] { $server } denied its vote to { $candidate }, which didn't have the entry.
+    [yes] { $server } denied its vote to { $candidate }.
    *[no] { $server } compared logs and denied its vote to { $candidate }.
 }
 proof-no-election = No election has followed the commit of { $entry }.

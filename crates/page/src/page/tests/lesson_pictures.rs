@@ -195,7 +195,7 @@ fn the_proof_names_the_rule_that_is_off_and_a_witness_that_forgets_its_log_break
     resize(&tab, PHONE);
     tab.render().assert_says(".rules-badge", "the log survives a crash");
     for (label, links, told) in [
-        ("Restart S1", ["holds"; 4], &["denies its vote"][..]),
+        ("Restart S1", ["holds"; 4], &["denies vote"][..]),
         ("Restart S3", ["holds", "holds", "broken", "untested"], &["witness", "lost it", "votes for S5"]),
     ] {
         use_control(&tab, label);
