@@ -103,7 +103,7 @@ const PICTURES = {
   },
   verdict: {
     query: "?write",
-    height: 720,
+    height: 840,
     prepare: failStage,
     labels: [[".write-verdict", "left"], ["[data-do=show-line]", "left"], ["[data-do=play]", "left"]],
   },
