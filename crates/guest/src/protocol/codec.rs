@@ -212,7 +212,8 @@ impl ProtocolCodec {
     }
 
     fn optional_server(&self, object: &Value, name: &str) -> DecodeResult<Option<ServerId>> {
-        let server = || self.server(&object[name], name).map_err(|why| format!("{why}. Use null for no server"));
+        let server =
+            || self.server(&object[name], name).map_err(|why| format!("{why}. Use null for no server"));
         (!object[name].is_null()).then(server).transpose()
     }
 
@@ -456,7 +457,9 @@ impl<'a> MessageDecodingContext<'a> {
 
     fn find_request(&self, id: u64) -> DecodeResult<&'a UnansweredRequest> {
         let request = self.open.iter().find(|request| request.id == id);
-        request.ok_or_else(|| format!("it replies to the request with `id` {id}, which isn't waiting for a reply"))
+        request.ok_or_else(|| {
+            format!("it replies to the request with `id` {id}, which isn't waiting for a reply")
+        })
     }
 
     /// Guesses which earlier request a reply without an id answers: the oldest of that type, preferring one
