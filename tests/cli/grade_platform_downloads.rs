@@ -119,7 +119,7 @@ fn odd_files_in_an_archive_keep_their_rows_and_do_not_stop_the_class() {
     for line in [
         "a.txt,1,1",
         "b.zip,0,0,,,,The zip archive is empty",
-        "c.zip,0,0,,,,\"There are more than 100",
+        "c.zip,0,0,,,,There are more than 100",
         "%D5%C5/d,1,1",
         "Éé/d,1,1",
     ] {

@@ -50,7 +50,7 @@ fn a_file_from_windows_may_begin_in_a_state_and_ask_for_tables() {
         "\u{feff}# Three servers\r\nstate S1:L1 1 c1 / S2:F1 1 / S3:F1\r\n\r\nstatus\r\nkill S1\r\n",
     );
     let output = wavetank(&["run", &commands, "--seed", "9"]);
-    assert!(output.code == 0 && output.err.contains("line 4: warning: The pause"), "{}", output.err);
+    assert!(output.code == 0 && output.err.contains("line 4: warning: During the pause"), "{}", output.err);
     let told = output.out;
     let places = ["S3 catches up", "follower", "S1 crashes", "3 servers, seed 9"]
         .map(|part| told.find(part).expect(part));

@@ -141,7 +141,7 @@ fn a_varied_pair_measures_the_same_as_setting_both() {
 fn a_command_that_fails_only_after_the_pause_is_told_so() {
     let refuse_line =
         |line| refuse(&["run", &write("late.txt", &format!("state S1:C9 1 / S2:L1 - / S3:F1 1\n{line}\n"))]);
-    assert!(refuse_line("heartbeat S2").contains("Put “wait 0ms” above it"));
+    assert!(refuse_line("heartbeat S2").contains("put “wait 0ms” above the line"));
     assert!(!refuse_line("heartbeat S7").contains("wait 0ms"));
 }
 

@@ -489,7 +489,7 @@ mod slow {
     #[ignore = "slow"]
     fn a_field_that_means_something_else_leads_to_no_accusation() {
         for (field, path, why) in [
-            ("commitIndex", "base", "its commitIndex does not fit"),
+            ("commitIndex", "base", "its commitIndex is inconsistent"),
             ("currentTerm", "votes", "GetState's term"),
             ("log", "snapshot", "none of its fields matches log. --field log=snapshot is refused"),
         ] {
