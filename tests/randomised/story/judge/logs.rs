@@ -24,8 +24,12 @@ impl Judge<'_> {
             "deed-appended" => now.is_leader() && said.number("index") == last && stores("command"),
             "story-writes-slowly" => stores("entries") && !self.server(now.id()).waiting.is_empty(),
             "story-catches-up" => self.run.checker().committed().0 >= from && stores("entries"),
-            "story-replaces" => names(&said.text("old"), before, from, old_last.0) && stores("new"),
-            "story-older" => before.log().term_at(Index(from)) != now.log().term_at(Index(from)),
+            "story-replaces" => {
+                let differs = before.log().term_at(Index(from)) != now.log().term_at(Index(from));
+                names(&said.text("old"), before, from, old_last.0)
+                    && stores("new")
+                    && (differs || !said.has("the old"))
+            }
             "story-never-committed" => !was_committed(Index(from)),
             "story-learns" | "story-also-learns" | "event-commits-somehow" => {
                 names(&said.text("entries"), now, *committed.start(), *committed.end())
