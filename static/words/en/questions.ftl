@@ -146,7 +146,7 @@ answer-needed = { $enough } of { $of } { $what ->
        *[other] votes
     }
 }
-answer-needed-joint = { $enough } of { $of } new voters and { $enough_old } of { $of_old } old voters
+answer-needed-joint = { $enough } of { $of } new and { $enough_old } of { $of_old } old voters
 answer-elected = { $majority ->
     [yes] { $server } was elected leader for term { $term } at { $at } with the { $votes ->
         [one] vote

@@ -143,7 +143,7 @@ fn an_election_is_told_with_each_voters_reason() {
     );
     assert_told(
         "servers 3; elect S1; propose S1 x = 1; replicate S1; joint S3 S4 S5; replicate S1 to S2 S3; elect S2 by S1 S3",
-        &["1 of 3 new voters and 3 of 3 old voters", "both the old and the new"],
+        &["1 of 3 new and 3 of 3 old voters", "both the old and the new"],
         "S2 is not elected",
     );
 }
@@ -216,7 +216,7 @@ fn snapshots_members_and_restarts_are_told_as_what_they_are() {
     );
     assert_told(
         &format!("servers 3; {committed}; joint S3 S4 S5; replicate S1 to S2 S3"),
-        &["cannot commit the joint configuration", "only 1 of 3 new voters and 3 of 3 old voters", "both"],
+        &["cannot commit the joint configuration", "only 1 of 3 new and 3 of 3 old voters", "both"],
         "S2 and S3 store",
     );
     assert_told(

@@ -93,7 +93,7 @@ fn joint_consensus_needs_both_majorities_running() {
     act(&mut run, Action::Crash { server: s(4) });
     act(&mut run, Action::Crash { server: s(5) });
     later(&mut run, 100);
-    let text = "Only 1 of 3 new voters and 3 of 3 old voters are running: nothing can be committed";
+    let text = "Only 1 of 3 new and 3 of 3 old voters are running: nothing can be committed";
     assert_says(&run, text, "Joint consensus needs a majority of both the old and the new voters");
 }
 

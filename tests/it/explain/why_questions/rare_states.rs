@@ -25,7 +25,7 @@ fn a_single_voter_has_one_vote() {
 
 #[test]
 fn a_joint_configuration_needs_two_majorities() {
-    let both = "2 of 3 new voters and 3 of 5 old voters";
+    let both = "2 of 3 new and 3 of 5 old voters";
     let mut run = by_hand("S1:L1 1 c1 / S2:F1 1 / S3:F1 1 / S4:F1 1 / S5:F1 1", &[]);
     let change =
         ConfigChange::Joint { voters: ServerSet::first(3), learners: ServerSet::EMPTY, manual: true };
