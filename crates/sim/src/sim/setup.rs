@@ -74,7 +74,7 @@ mod tests {
             change(&mut options);
             options
         };
-        assert!(set(|o| o.heartbeat_us = 400_000).warnings()[0].contains("depose"));
+        assert!(set(|o| o.heartbeat_us = 400_000).warnings()[0].contains("step down"));
         assert!(set(|o| o.election = ms(20, 300)).warnings().len() == 2);
         assert!(set(|o| o.election = ms(150, 150)).warnings()[0].contains("split"));
         assert!(set(|o| (o.lease, o.noop) = (true, true)).warnings()[0].contains("need stickiness"));
