@@ -15,6 +15,10 @@ async function findViolations({ within, themes, rules = {} }) {
     const { violations } = await window.axe.run(within.length ? { include: within } : document, { resultTypes: ["violations"], ...options });
     found.push(...violations.map(({ id, help, nodes }) => `${prefix}${id}: ${help}: ${nodes.map(({ target }) => target).join(" | ")}`));
   };
+  // axe skips the contrast of any text over a gradient, and these panels draw their scroll shadows with one.
+  const plain = new CSSStyleSheet();
+  plain.replaceSync(".lesson-body, .write-result { background-image: none !important; }");
+  document.adoptedStyleSheets.push(plain);
   await run("", { rules });
   const { dataset } = document.documentElement;
   const own = dataset.theme;
@@ -23,6 +27,7 @@ async function findViolations({ within, themes, rules = {} }) {
     await run(`${theme} theme, `, { runOnly: ["color-contrast", "link-in-text-block"] });
     dataset.theme = own;
   }
+  document.adoptedStyleSheets.pop();
   return found;
 }
 

@@ -19,6 +19,12 @@ test("even a minor finding of axe fails a test, and so does poor contrast in the
   await assert.rejects(accessibleInBothThemes(page, "[data-do=share]"), /light theme, color-contrast/);
 });
 
+test("poor contrast is found in a panel that has a scroll shadow", async (t) => {
+  const page = await open(t, { query: "?lesson=votes" });
+  await page.locator(".lesson-body p").first().evaluate((text) => (text.style.color = "#333"));
+  await assert.rejects(accessible(page, ".lesson-body"), /color-contrast/);
+});
+
 for (const language of withLong(["en"], ["zh"])) {
   test(`axe finds nothing at all in any panel, in any theme, ${language}`, async (t) => {
     const page = await open(t, { query: `?seed=7&lang=${language}` });
