@@ -92,7 +92,7 @@ const PICTURES = {
     query: "?seed=7",
     height: 580,
     prepare: fillInbox,
-    labels: [["[data-inbox=S1] .mail-card", "left"], ["[data-inbox=S3] .mail-more", "left"], ["[data-do=undo-action]", "left"]],
+    labels: [["[data-inbox=S1] .mail-card", "left"], ["[data-inbox=S3] .mail-more", "left"], ["[data-do=undo-action]", "end"]],
   },
   path: { query: "?lesson=how-raft-works&step=17", prepare: (page) => page.locator(".game-receipts").waitFor(), labels: [] },
   game: { query: "?vanish", prepare: winRound, labels: [] },
@@ -103,7 +103,7 @@ const PICTURES = {
   },
   verdict: {
     query: "?write",
-    height: 840,
+    height: 720,
     prepare: failStage,
     labels: [[".write-verdict", "left"], ["[data-do=show-line]", "left"], ["[data-do=play]", "left"]],
   },

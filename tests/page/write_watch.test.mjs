@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { SIZES, call, controls, harness, playUntil } from "./lib.mjs";
+import { SIZES, call, controls, drawn, harness, playUntil } from "./lib.mjs";
 import { SOLUTIONS, control, enter, marks, openWrite, patch, truncating, verdict, watchItRun } from "./write.mjs";
 
 const { open } = harness({ wheel: true });
@@ -96,4 +96,19 @@ test("on a small laptop, the verdict, its line and the note of a long line are a
   assert.ok(fact.y + fact.height <= 720 && box.y >= editor.y);
   assert.match(translate, /^-100%/);
   assert.ok(Number.parseFloat(left) <= editor.width && box.y + Number.parseFloat(top) + Number.parseFloat(height) <= editor.y + editor.height);
+});
+
+test("on a small laptop, five servers keep their distance and the button below the run is whole", async (t) => {
+  const code = patch(SOLUTIONS.javascript, "&& isFree &&", "&&");
+  const page = await openWrite(open, t, { language: "javascript", code, size: { width: 1280, height: 720 } });
+  await verdict(page);
+  await page.locator(".accused").first().waitFor();
+  await drawn(page);
+  await page.evaluate(() => document.getAnimations().forEach((it) => it.finish()));
+  const measure = (selector) => page.locator(selector).evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
+  const [bodies, rings] = [await measure(".server .body"), await measure(".accused circle")];
+  assert.equal(bodies.length, 5);
+  assert.ok(rings[0].bottom <= rings[1].top, `rings overlap: ${JSON.stringify(rings)}`);
+  const [button] = await measure("[data-do=show-cost]");
+  assert.ok(button.bottom <= 720, `the button ends at ${button.bottom}`);
 });

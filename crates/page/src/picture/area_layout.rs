@@ -87,6 +87,8 @@ pub struct VisualizationLayoutInputs {
     pub has_logs: bool,
     /// Whether messages wait for the user to deliver them.
     pub is_manual: bool,
+    /// Whether the servers report what they compared to reach a decision. A learner's server doesn't.
+    pub reports_decisions: bool,
     pub has_cuts: bool,
     /// Whether a client has sent a request.
     pub has_requests: bool,
@@ -285,7 +287,8 @@ fn lay_out_with_decision(
     };
 
     let spare = room.height - head(has_clients) - lines.height() - servers as f64 * TOUCH_TARGET - 2.0;
-    let has_decisions = layers.shows(HideablePictureLayer::Terms)
+    let has_decisions = contents.reports_decisions
+        && layers.shows(HideablePictureLayer::Terms)
         && !layers.has_receipts
         && (!layers.is_still || layers.focus.is_some());
     let frame = fit_decision(spare).filter(|_| has_decisions);
@@ -465,6 +468,7 @@ mod tests {
                 last_index: 0,
                 is_manual,
                 has_logs: true,
+                reports_decisions: true,
                 has_cuts: false,
                 has_requests: false,
                 local_clients: ClientLines::NONE,
@@ -486,6 +490,7 @@ mod tests {
                 last_index,
                 is_manual: false,
                 has_logs: true,
+                reports_decisions: true,
                 has_cuts: false,
                 has_requests: false,
                 local_clients: ClientLines::NONE,
@@ -516,6 +521,7 @@ mod tests {
                 last_index: 0,
                 is_manual: true,
                 has_logs: true,
+                reports_decisions: true,
                 has_cuts: false,
                 has_requests: false,
                 local_clients: ClientLines::NONE,

@@ -202,6 +202,7 @@ mod tests {
             last_index: 1,
             has_logs: true,
             is_manual: false,
+            reports_decisions: true,
             has_cuts: false,
             has_requests: true,
             local_clients: ClientLines::NONE,

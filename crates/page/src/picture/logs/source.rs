@@ -89,6 +89,7 @@ pub fn layout_inputs(run_store: &RunStore, given: u64, is_framed: bool) -> Visua
         {
             *lines = clients.contains(&ClientId::local_to(id)).into();
         }
+        let is_failed_test = shows_handled_message(run_store, world);
         VisualizationLayoutInputs {
             local_clients,
             other_clients: clients.iter().filter(|id| !id.is_local()).count(),
@@ -96,7 +97,8 @@ pub fn layout_inputs(run_store: &RunStore, given: u64, is_framed: bool) -> Visua
             entries,
             last_index,
             has_logs: true,
-            is_manual: world.is_manual() && !is_watched || shows_handled_message(run_store, world),
+            is_manual: world.is_manual() && !is_watched || is_failed_test,
+            reports_decisions: !is_failed_test,
             has_cuts: world.network().any_cut(),
             has_requests: world.clients().iter().any(|client| client.serial > 0),
             is_changing_members: membership::is_changing(world, &membership::displayed_configuration(world)),
