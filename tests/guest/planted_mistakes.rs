@@ -58,6 +58,23 @@ fn a_command_that_is_appended_later_keeps_the_store_linearizable() {
     crate::passed_steps(&variant.name, GuestTestSuite::new(&start, LIMIT, 1).test_fault_run(38, false));
 }
 
+#[test]
+fn a_heartbeat_that_is_late_once_in_each_term_does_not_fail_a_fault_run() {
+    let habit = habits().into_iter().find(|it| it.name == "lateSecondHeartbeat").unwrap();
+    let start = process(&habit.command());
+    // In this fault run, the late heartbeat makes six leaders in a row step down.
+    crate::passed_steps(&habit.name, GuestTestSuite::new(&start, LIMIT, 1).test_fault_run(101, false));
+}
+
+#[test]
+fn a_former_leader_that_keeps_granting_its_vote_does_not_have_to_time_out() {
+    // Without its uncommitted entry, it has to vote for the candidate that is supposed to lose.
+    let mistake = mistakes().into_iter().find(|it| it.name == "newLeaderDropsUncommitted").unwrap();
+    let start = process(&mistake.command());
+    let suite = GuestTestSuite::new(&start, LIMIT, 1);
+    crate::passed_steps(&mistake.name, stage(&suite, CourseStage::Win, 0));
+}
+
 mod slow {
     use super::*;
     use crate::solution_patches::{OTHER_STYLES, PLAIN, ServerTimerStyle};
@@ -170,20 +187,20 @@ mod slow {
     #[test]
     #[ignore = "slow"]
     fn no_earlier_stage_blames_something_else() {
-        for mistake in mistakes().iter().step_by(if is_long() { 1 } else { 20 }) {
+        let test = |mistake: &SolutionPatch| {
             let start = process(&mistake.command());
             let suite = GuestTestSuite::new(&start, LIMIT, 1).stopping_early();
             let failure = CourseStage::ALL.into_iter().find_map(|one| {
                 play_until(&suite, one, 0, |it| it.failure.is_some() || Some(one) != mistake.stage).failure
             });
             let failure = failure.expect(&mistake.name);
-            assert!(
-                mistake.checks.contains(&failure.verdict.check),
-                "{}: {}",
-                mistake.name,
-                failure.to_terminal_text()
-            );
-        }
+            if mistake.checks.contains(&failure.verdict.check) {
+                Ok(failure.inputs)
+            } else {
+                Err(format!("{}: {}", mistake.name, failure.to_terminal_text()))
+            }
+        };
+        assert_all_found(mistakes().iter().step_by(if is_long() { 1 } else { 20 }).map(test));
     }
 
     #[test]

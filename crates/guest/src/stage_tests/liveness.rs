@@ -23,7 +23,10 @@ pub const ENTRY_US: u64 = 300_000;
 /// The time allowed for appending a command. A leader may collect commands until a timer fires or a reply comes.
 const APPEND_US: u64 = 2 * SECOND_US;
 /// How many leaders may try in turn, since a message delayed by earlier faults can depose one.
-const LEADERS_MAX: usize = 6;
+pub const LEADERS_MAX: usize = 6;
+/// How many may try to replicate a command. This is tested hundreds of times, so with fewer tries a server that
+/// loses some leaders but passes [`keep_leader`] would sooner or later fail by chance.
+const REPLICATING_LEADERS_MAX: usize = 24;
 
 /// Waits for a leader of a term above `after`, and reports a stall if none is elected.
 pub fn elect<H: GuestHost>(trial: &mut GuestTestRun<H>, after: Term) -> Option<ServerId> {
@@ -44,20 +47,21 @@ fn elect_from<H: GuestHost>(trial: &mut GuestTestRun<H>, least: Term) -> Option<
 }
 
 /// Calls `goal` for one leader after another until it returns true, and returns that leader. Reports a stall
-/// after too many leaders.
+/// after `leaders_max` leaders.
 pub fn with_a_leader<H: GuestHost>(
     trial: &mut GuestTestRun<H>,
+    leaders_max: usize,
     mut goal: impl FnMut(&mut GuestTestRun<H>, ServerId) -> bool,
 ) -> Option<ServerId> {
     let mut last = None;
-    for _ in 0..LEADERS_MAX {
+    for _ in 0..leaders_max {
         last = Some(elect_from(trial, Term(0))?);
         if last.is_some_and(|leader| goal(trial, leader)) {
             return last;
         }
     }
 
-    let sentence = say!("verdict-leaders-lost", count = LEADERS_MAX).into();
+    let sentence = say!("verdict-leaders-lost", count = leaders_max).into();
     trial.fail(FindingSeverity::Stall, JudgeCheck::SendHeartbeats, last, sentence);
     None
 }
@@ -80,12 +84,12 @@ pub fn wait_while_leader<H: GuestHost>(
 /// Checks that some leader stays leader for several election timeouts, and returns it.
 pub fn keep_leader<H: GuestHost>(trial: &mut GuestTestRun<H>) -> Option<ServerId> {
     let for_us = trial.timing().scale_long(2 * SECOND_US);
-    with_a_leader(trial, |trial, leader| wait_while_leader(trial, leader, for_us, |_| false))
+    with_a_leader(trial, LEADERS_MAX, |trial, leader| wait_while_leader(trial, leader, for_us, |_| false))
 }
 
 /// Checks that a new command is committed on all running servers, and with `applies` also applied.
 pub fn replicate(trial: &mut GuestTestRun, applies: bool) {
-    with_a_leader(trial, |trial, leader| {
+    with_a_leader(trial, REPLICATING_LEADERS_MAX, |trial, leader| {
         let Some(index) = propose(trial, leader) else { return false };
 
         let longest = trial.world.servers().iter().map(|server| server.node.log().last_index().0).max();

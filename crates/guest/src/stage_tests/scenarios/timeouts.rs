@@ -134,7 +134,9 @@ pub fn deposed(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
     }
 
     let follows = trial.wait(examinee.timing.shortest_us, |trial| !trial.server(guest).node.is_leader());
-    if follows && !times_out(&mut trial, None) {
+    // A server that has lost its entry has to vote for the rival, and each repeated request resets its timer.
+    let has_voted = |trial: &GuestTestRun| trial.server(guest).node.voted_for() == Some(rival);
+    if follows && !times_out(&mut trial, None) && !has_voted(&trial) {
         report_missing_timeout(&mut trial, JudgeCheck::ElectionTimerRuns, "deposed");
     }
     trial
