@@ -310,7 +310,7 @@ fn a_flawed_key_is_named_and_an_experiment_is_no_flaw() {
     let false_key = quiz("Quiz").replace("[ ] No", "[ ] No :: leaders = 0");
     assert!(ClassGrades::new("a.md", &false_key).unwrap().warnings()[0].contains("its condition holds"));
 
-    let with_slider = include_str!("../released/702f7203/data/course/week2/lab.md");
+    let with_slider = include_str!("../stored/0.3/course/week2/lab.md");
     assert_eq!(ClassGrades::new("lab.md", with_slider).unwrap().warnings(), [""; 0]);
 }
 

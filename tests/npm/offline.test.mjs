@@ -10,7 +10,7 @@ import { serve } from "../page/serve.mjs";
 import { PACKAGE, read } from "./lib.mjs";
 import { workplace } from "./outside.mjs";
 
-const LESSON = read("tests/released/8aef54b2/page/data/course/week1.md");
+const LESSON = read("tests/stored/0.2/course/week1.md");
 /** Differs only in its start, so the map of the course stays the same. */
 const MENDED_LESSON = LESSON.replace("S1:F3 1222 ", "S1:F3 12222 ");
 

@@ -11,7 +11,7 @@ import { PACKAGE, read } from "./lib.mjs";
 import { workplace } from "./outside.mjs";
 
 const PROGRAM = `node "${join(PACKAGE, "program/main.js")}"`;
-const LESSON = read("tests/released/8aef54b2/page/data/course/week1.md");
+const LESSON = read("tests/stored/0.2/course/week1.md");
 const NOTES = "# On partitions\n\nGoal: see <b>why</b> a minority waits. <!-- Private. -->\n\n![A wall](wall.svg)\n\n## Reading\nSee [the slides](slides.pdf).\n";
 const OUTLINE = `# Raft
 Room 2.11\\

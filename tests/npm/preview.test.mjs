@@ -12,7 +12,7 @@ import { PACKAGE, read } from "./lib.mjs";
 import { workplace } from "./outside.mjs";
 
 const MAIN = join(PACKAGE, "program/main.js");
-const QUIZ = read("tests/released/8aef54b2/page/data/course/week1.md");
+const QUIZ = read("tests/stored/0.2/course/week1.md");
 const notes = (text) => `# Notes\nformat: 2\nminutes: 1\n\nFirst.\n\n\`\`\`start\nservers 3\n\`\`\`\n\n---\n\n${text}\n\n---\n\nLast.\n`;
 const BROKEN = notes("Broken.").replace("servers 3", "servers many");
 

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { PACKAGE, read } from "./lib.mjs";
 import { workplace } from "./outside.mjs";
 
-const LESSON = read("tests/released/8aef54b2/page/data/course/week1.md");
+const LESSON = read("tests/stored/0.2/course/week1.md");
 const PROGRAM = `node "${join(PACKAGE, "program/main.js")}"`;
 const prose = (format, text) => `# Notes\nformat: ${format}\nminutes: 1\n\n${text}\n\n\`\`\`start\nservers 3\n\`\`\`\n`;
 

@@ -1,7 +1,7 @@
 // Checks the repository's JavaScript and shell scripts: node check.mjs lint|types|shell [ROOT]
 //
 // Every file is checked unless exempt.json names it. `legacy` is for files that predate these checks and may only shrink;
-// `frozen` is for clients of releases, which never change.
+// `stored` is for the scripts in tests/stored, which never change.
 
 import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync, statSync } from "node:fs";

@@ -100,7 +100,7 @@ fn answers_about_the_studys_topics_stand_beside_the_students_results() {
 
 #[test]
 fn a_lesson_that_was_done_in_release_53864b0_stays_done_and_its_answers_stay_apart() {
-    let old = std::fs::read_to_string("../../tests/released/53864b0/data/student.json").unwrap();
+    let old = std::fs::read_to_string("../../tests/stored/0.1/student.json").unwrap();
     let learner = Learner::with_progress("?lesson=votes&step=3", &old);
     learner.answer(1);
     let first_lesson =

@@ -115,7 +115,7 @@ fn a_lesson_that_arrives_after_the_user_has_moved_on_stays_closed() {
 
 #[test]
 fn an_assignment_has_hand_in_however_it_is_shown_and_a_built_in_lesson_has_none() {
-    let links = include_str!("../../../../../tests/released/8aef54b2/page/data/links.json");
+    let links = include_str!("../../../../../tests/stored/0.2/links.json");
     let links: Value = serde_json::from_str(links).unwrap();
     let (_, hash) = links["assignment"].as_str().unwrap().split_once('#').unwrap();
     for layout in ["", "&embed", "&do=present"] {
