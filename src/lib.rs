@@ -21,14 +21,14 @@
 //! | to | use |
 //! |---|---|
 //! | inject faults, or turn a rule of Raft off | [`sim::Action`], [`raft::Rule`] |
-//! | say what happened, and why | [`explain`], [`why_questions`] |
+//! | say what happened, and why | [`story`], [`explain`], [`why_questions`] |
 //! | search, fuzz and shrink | [`explore`] |
 //! | read the logs of real systems, or write files for other tools | [`import`], [`export`] |
 //! | run typed commands and lessons | [`console`], [`learn`] |
 //!
 //! The repository has three short programs: `cargo run --example partition`, `search` or `node_loop`.
 //!
-//! This crate re-exports the engine's crates (`wavetank-*`). Depend on it alone: only its paths stay the same between releases.
+//! This crate re-exports the engine's crates (`wavetank-*`). Depend on it alone, because those may be renamed.
 //! It is not on crates.io, so give `Cargo.toml` the path of your clone:
 //!
 //! ```toml
@@ -49,15 +49,11 @@
 
 #[cfg(not(feature = "no-catalog"))]
 mod chinese;
-#[cfg(not(doc))]
-mod compat;
 
-// The documentation shows these modules as they are. Programs get them through `compat`, which adds the old names.
-#[cfg(doc)]
 #[doc(inline)]
 pub use {
     wavetank_base::{collections, file_type},
-    wavetank_explain::{explain, layout, why_questions},
+    wavetank_explain::{explain, layout, story, why_questions},
     wavetank_explore as explore,
     wavetank_formats::{export, import},
     wavetank_js as js,
@@ -66,13 +62,8 @@ pub use {
     wavetank_sim::{check, kv, sim, timeline},
 };
 
-#[cfg(not(doc))]
-pub use compat::*;
-
-#[doc(hidden)]
-pub use wavetank_explain::story;
-#[cfg(any(all(feature = "cli", not(target_arch = "wasm32")), feature = "npm", feature = "page"))]
-#[doc(hidden)]
+#[cfg(feature = "grading")]
+#[doc(inline)]
 pub use wavetank_grading as grading;
 #[cfg(feature = "page")]
 #[doc(inline)]
@@ -86,6 +77,4 @@ pub mod i18n {
 
     #[cfg(not(feature = "no-catalog"))]
     pub use crate::chinese::CHINESE;
-    #[cfg(not(doc))]
-    pub use crate::compat::i18n::*;
 }

@@ -39,7 +39,6 @@ fn a_folder_is_graded_and_what_cannot_be_is_named() {
         assert!(output.out.lines().any(|description| description == line), "{line}\n{}", output.out);
     }
     let csv = wavetank(&["grade", path, "--assignment", &votes, "--format", "csv"]).out;
-    assert_eq!(wavetank(&["grade", path, "--assignment", &votes, "--to", "csv"]).out, csv);
     assert!(
         csv.lines().any(|line| line.starts_with("'=1+2,0,0,")),
         "no spreadsheet takes it for a formula: {csv}"

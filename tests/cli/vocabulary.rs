@@ -88,7 +88,6 @@ fn a_caret_marks_the_mistake_in_a_goal_of_any_shape() {
 fn a_search_counts_moves() {
     let out = run("search --goal leaders=1 --grain move", 0);
     assert!(out.starts_with("Found in 2 moves"), "{out}");
-    assert_eq!(run("search --goal leaders=1 --grain gesture", 0), out);
     assert!(!run("search --help", 0).contains("gesture"));
 }
 

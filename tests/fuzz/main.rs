@@ -23,6 +23,7 @@ use wavetank::explore::FuzzFeatureSet;
 use wavetank::learn::grade::AssignmentGrader;
 use wavetank::learn::lesson::{Lesson, parse};
 use wavetank::learn::progress::{CourseProgress, LessonProgress, RecordedAnswer, SubmittedSolution};
+use wavetank::learn::stored_progress::StoredProgress;
 use wavetank::raft::Rules;
 use wavetank::sim::{Setup, notation};
 use wavetank::timeline::{Recording, Run, RunTimestamp, StartState, TimedAction};
@@ -430,7 +431,7 @@ fn nothing_that_is_handed_in_panics() {
     let assignment = AssignmentGrader::new(lesson).unwrap();
     let inputs = prop_oneof![9 => mutated_texts(vec![text]), 1 => noise()];
     try_so_many(of_learners(), inputs, |text| {
-        let Some((record, _)) = CourseProgress::from_file(text) else { return Ok(false) };
+        let Ok(StoredProgress { record, .. }) = StoredProgress::parse(text) else { return Ok(false) };
         for progress in &record.lessons {
             let grade = assignment.grade(progress);
             prop_assert!(assignment.right(&grade) <= assignment.questions.len());

@@ -17,7 +17,7 @@ pub fn check() -> TaskResult {
             || file.starts_with("static/earlier-lessons/")
             || file.starts_with("static/summary/")
             || file.starts_with("docs/examples/")
-            || file.starts_with("tests/released/") && file.contains("/data/")
+            || file.starts_with("tests/stored/0.")
     };
     for file in listed.lines().filter(|file| !is_lesson(file)) {
         // Skip a file that was just deleted.

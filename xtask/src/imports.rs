@@ -7,7 +7,7 @@ use std::path::Path;
 /// The path of a module or an item. It starts with the crate: the name of its folder in `crates/`, or `wavetank`.
 pub type ModulePath = Vec<String>;
 
-/// The module that a file is: `crates/sim/src/kv.rs` is `sim::kv`, and `src/compat.rs` is `wavetank::compat`.
+/// The module that a file is: `crates/sim/src/kv.rs` is `sim::kv`, and `src/chinese.rs` is `wavetank::chinese`.
 pub fn module_of(path: &Path) -> ModulePath {
     let parts: Vec<String> =
         path.with_extension("").iter().map(|part| part.to_string_lossy().into()).collect();

@@ -1,9 +1,8 @@
 //! Within a crate, a layer imports only from the layers below it. Cargo orders the crates.
-//! A crate's `compat` is above all layers, and only the facade imports from it.
 
 use crate::imports::{imports, module_of};
 use crate::repo_files;
-use crate::rust_tokenizer::{RustToken, RustTokenKind, tokens};
+use crate::rust_tokenizer::tokens;
 use crate::subprocess::TaskResult;
 use std::path::Path;
 
@@ -18,7 +17,6 @@ const LAYERS: [(&str, &str); 6] = [
 ];
 
 const PAGE: &str = "page";
-const FACADE: &str = "wavetank";
 
 /// Reads every source file, and reports the imports from a higher layer.
 pub fn check() -> TaskResult {
@@ -45,26 +43,12 @@ fn breaches_in(path: &Path, source: &str) -> Vec<String> {
     let upward = imports(&tokens, &module, &[])
         .into_iter()
         .filter_map(|(line, import)| Some((line, explain_forbidden_import(&module, &import)?)));
-    let outdated = find_compat_uses(&tokens)
-        .filter(|_| module[0] != FACADE)
-        .map(|line| (line, "`compat` is only for programs of earlier releases: use today's name.".into()));
 
-    let mut breaches: Vec<String> = upward
-        .chain(outdated)
-        .map(|(line, sentence)| format!("{}:{line}: {sentence}", path.display()))
-        .collect();
+    let mut breaches: Vec<String> =
+        upward.map(|(line, sentence)| format!("{}:{line}: {sentence}", path.display())).collect();
     // Report a line only once, even if it names a layer twice.
     breaches.dedup();
     breaches
-}
-
-/// Returns the lines that name any crate's `compat`, other than to declare it.
-fn find_compat_uses(tokens: &[RustToken]) -> impl Iterator<Item = u32> {
-    let is = |token: &RustToken, word: &str| matches!(&token.kind, RustTokenKind::Name(name) if name == word);
-    tokens
-        .windows(2)
-        .filter(move |pair| is(&pair[1], "compat") && !is(&pair[0], "mod"))
-        .map(|pair| pair[1].line)
 }
 
 /// Why `module` may not import `path`, or `None` if it may.
@@ -74,10 +58,6 @@ fn explain_forbidden_import(module: &[String], path: &[String]) -> Option<String
         // The parent's own file is above all of its layers.
         let own = module.strip_prefix(&prefix[..])?.first()?;
         let name = path.strip_prefix(&prefix[..])?.first().map_or("*", String::as_str);
-        // `compat` has the old methods of all layers.
-        if own == "compat" {
-            return None;
-        }
         let height = |layer: &str| layers.split(' ').position(|other| other == layer);
         match (height(own), height(name)) {
             (None, _) => {
@@ -143,7 +123,6 @@ mod tests {
             ("kv.rs", "pub(crate) fn f() {} pub(in crate::kv) fn g() {} use std::sim::X;", 0),
             // The crate's root may import every layer, and a new folder must be added to the list of layers.
             ("lib.rs", "pub mod kv; pub use crate::sim::World;", 0),
-            ("compat.rs", "use crate::timeline::Run;", 0),
             ("attic.rs", "use crate::raft::Node;", 1),
         ];
         for (path, source, expected) in cases {
@@ -182,23 +161,6 @@ mod tests {
             breach_messages("crates/page/src/state.rs", source),
             ["`state` imports from `runs`, which is not below it."]
         );
-    }
-
-    #[test]
-    fn only_the_facade_imports_from_compat() {
-        let cases = [
-            ("crates/sim/src/kv.rs", "pub use crate::compat::kv::*;", 1),
-            ("crates/explain/src/story.rs", "use crate::{compat, explain};", 1),
-            ("crates/explore/src/sheet.rs", "use super::compat::old;", 1),
-            ("crates/explore/src/lib.rs", "pub use compat::*;", 1),
-            ("crates/cli/src/run.rs", "use wavetank_explain::compat::is_key_event;", 1),
-            ("crates/explain/src/lib.rs", "pub mod compat;", 0),
-            ("src/compat/explain.rs", "pub use wavetank_explain::compat::is_key_event;", 0),
-        ];
-        for (path, source, expected) in cases {
-            let breaches = breach_messages(path, source);
-            assert_eq!(breaches.len(), expected, "{path}: {source}\n{breaches:#?}");
-        }
     }
 
     #[test]

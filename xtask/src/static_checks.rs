@@ -41,13 +41,6 @@ pub fn check(options: &TaskArguments) -> TaskResult {
         ("clippy, peers", clippy_peers),
         ("docs", docs),
     ];
-    // Accept the names that checks had in earlier releases.
-    let only = only.map(|name| match name {
-        "floors" | "walks" => "layers",
-        "rooms" => "cycles",
-        "manual length" => "links",
-        name => name,
-    });
     if only.is_some_and(|only| checks.iter().all(|(name, _)| *name != only)) {
         return Err(format!("`--only` takes one of: {}.", checks.map(|(name, _)| name).join("; ")));
     }

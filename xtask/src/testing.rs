@@ -132,8 +132,6 @@ fn select_phases(tier: TestTier, only: Option<&str>) -> TaskResult<Vec<TestPhase
         return Ok(PHASES.into_iter().filter(|(_, first, _)| *first <= tier).collect());
     };
     let find = |name: &str| {
-        // Release 0.3 called the phase `trunk` by the name `rebuild`.
-        let name = if name == "rebuild" { "trunk" } else { name };
         let found = PHASES.into_iter().find(|phase| phase.0 == name);
         found.ok_or_else(|| {
             format!("there is no phase `{name}`, only {}.", PHASES.map(|phase| phase.0).join(", "))

@@ -7,5 +7,4 @@ mod map;
 mod sorting;
 
 pub use map::{Map, Set};
-#[doc(hidden)]
 pub use sorting::{by_key, collect_by_insertion, sort, sort_by, sort_by_key};

@@ -19,9 +19,6 @@ mod string_conversion;
 mod value_formatting;
 
 pub use catalogue::{add, current_catalogue, load_from_source, names, set_catalogue, source};
-#[doc(hidden)]
-pub use localized_text::say;
-pub use localized_text::{LocalizedText, LocalizedTextArgument, all, clauses};
+pub use localized_text::{LocalizedText, LocalizedTextArgument, all, clauses, say};
 pub use message_coverage::record_with;
-#[doc(hidden)]
 pub use name_style::{DefaultNameSpelling, NameSpellingStyle};

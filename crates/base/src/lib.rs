@@ -11,10 +11,7 @@
 //! ```
 
 pub mod collections;
-mod compat;
 pub mod file_type;
 pub mod i18n;
-#[doc(hidden)]
 pub mod json;
-#[doc(hidden)]
 pub mod spelling;

@@ -17,7 +17,6 @@ mod event_filter;
 mod events;
 mod formatting;
 mod guards;
-#[doc(hidden)]
 pub mod majority_overlap;
 mod past_log_entries;
 mod replay_warning;
@@ -34,24 +33,18 @@ mod vote_and_replica_counts;
 
 pub use crate::account::ClusterProgressObstacle;
 pub use action_and_message_phrases::{action_message, option_value, phrase};
-#[doc(hidden)]
 pub use caption_text::{CaptionText, end_sentence};
 pub(crate) use cluster_problem_detection::describe_needed_quorum;
-pub use cluster_problem_detection::situation;
-#[doc(hidden)]
-pub use cluster_problem_detection::{can_reach, reached};
+pub use cluster_problem_detection::{can_reach, reached, situation};
 pub use election_forecast::{ElectionForecast, VoteForecast, forecast_election, would_vote};
 pub use election_groups::{KeyEventGroup, election_of, fold_elections};
 pub use event_category::EventCategory;
 pub use event_filter::EventFilter;
 pub use events::actions::describe_workload;
 pub(crate) use events::disk::is_slow;
-#[doc(hidden)]
-pub use formatting::format_command;
-pub use formatting::{duration, list, members, rules_off, span, split_headline};
+pub use formatting::{duration, format_command, list, members, rules_off, span, split_headline};
 pub(crate) use formatting::{format_entry_range, format_kv_output, list_sentences};
 pub use guards::{decided_by, decides, describe_guard, reason};
-#[doc(hidden)]
 pub use past_log_entries::op_of;
 pub(crate) use past_log_entries::{command_before, written_entry};
 pub use replay_warning::describe_replay_status;

@@ -12,11 +12,8 @@
 //! ```
 
 mod account;
-#[doc(hidden)]
-pub mod compat;
 pub mod explain;
 pub mod layout;
-#[doc(hidden)]
 pub mod story;
 pub mod why_questions;
 

@@ -16,7 +16,6 @@ mod fault_model_compliance;
 mod fuzzy_search;
 mod glossary;
 mod last_occurrence;
-#[doc(hidden)]
 pub mod proof;
 mod replication;
 mod rule_to_figure2_line;

@@ -21,10 +21,8 @@
 //! assert!(found.run.is_some());
 //! ```
 
-mod compat;
 mod fuzz;
 pub mod measure;
-#[doc(hidden)]
 pub mod rule_needs;
 mod search;
 pub mod sheet;
@@ -36,9 +34,7 @@ pub use fuzz::fault_run::{
 };
 pub use fuzz::fuzzer::{FuzzConfig, FuzzExampleRun, FuzzReport, fuzz_seeds};
 pub use fuzz::parallel_seeds::for_seeds;
-#[doc(hidden)]
-pub use fuzz::shrink::shrink_with;
-pub use fuzz::shrink::{ShrinkError, ShrinkResult, shrink};
+pub use fuzz::shrink::{ShrinkError, ShrinkResult, shrink, shrink_with};
 pub use fuzz::target_monitor::SoughtViolationOrGoal;
 pub use fuzz::violation_fingerprint::ViolationFingerprint;
 pub use search::bound_advice::suggest_bounds;
@@ -54,7 +50,6 @@ pub use search::rule_pair_interactions;
 pub use search::safety_history::SafetyHistory;
 pub use search::step::{RpcToSend, SearchStep, SearchStepGranularity};
 pub use sheet::reachability::{ReachabilityAnswer, check_reachability};
-#[doc(hidden)]
 pub use sheet::run_as_text::replay_as_text;
 pub use sheet::run_to_state::construct_run;
 pub use sheet::state_as_search_goal::{crashed, extent, goal_of, replay_to_state, search_for};

@@ -14,7 +14,6 @@
 mod caveats;
 mod headline;
 mod metric;
-#[doc(hidden)]
 pub mod parameter_help;
 mod plots;
 mod report;
@@ -34,13 +33,11 @@ pub use results::trial_runner_and_results::{ExperimentResults, SettingTrialResul
 pub use settings::experiment_parser::{
     Experiment, ExperimentError, INTERACTIVE_TRIALS_MAX, SETTINGS_MAX, TRIALS_MAX,
 };
-#[doc(hidden)]
 pub use settings::parameter::{is_link_or_disk, parameter_names};
 pub use settings::parameter_slider::ParameterSlider;
 pub use settings::presets::preset_names;
 pub use settings::trial_parameters::TrialSetting;
 pub use trials::running_trial::TRIAL_EVENTS_MAX;
 pub use trials::trial::TrialRun;
-#[doc(hidden)]
 pub use trials::trial_batch::TrialBatch;
 pub use trials::trial_outcome::TrialOutcome;

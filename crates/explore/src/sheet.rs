@@ -189,7 +189,6 @@ impl AnswerSheet {
 }
 
 /// Returns only the sheet's answers about elections and entries, which need no search for a run.
-#[doc(hidden)]
 #[must_use]
 pub fn look_ahead(pattern: &ClusterStatePattern) -> (Vec<ServerElectability>, Vec<EntryOutlook>) {
     (electable_servers::list_candidates(pattern), entry_fates::list_entries(pattern))

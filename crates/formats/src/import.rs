@@ -44,5 +44,4 @@ pub use server_state_reconstruction::{ImportedServerState, ServerStateField, fin
 pub use stream_reader::{ParsedLogFile, StreamingLogImporter, is_supported, unsupported_log_hint};
 pub use view::ClusterLogView;
 
-#[doc(hidden)]
 pub use crate::spelling::printable;

@@ -15,7 +15,6 @@
 //! assert_eq!(read.history.0.len(), 1);
 //! ```
 
-mod compat;
 pub mod export;
 pub mod import;
 

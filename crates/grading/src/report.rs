@@ -142,8 +142,6 @@ fn format_csv(class: &ClassGrades, rows: &[&GradedFile]) -> String {
     head.extend(questions.iter().map(|step| format!("answer {}", step + 1)));
     head.extend(class.assignment.tasks().map(|step| format!("goal {}", step + 1)));
     let columns = head.len();
-    // Programs rely on the columns of release 0.1 for its lessons, in which each item earns one point.
-    let has_points = class.assignment.presentation().is_format_2;
     let line = |row: &&GradedFile| {
         let (right, reached) = count_right_and_reached(class, row);
         let mut line = vec![escape_formula(&row.file), right.to_string(), reached.to_string()];
@@ -158,13 +156,10 @@ fn format_csv(class: &ClassGrades, rows: &[&GradedFile]) -> String {
         }
         line.resize(columns, String::new());
         line.push(escape_formula(&row.notes.join("; ")));
-        line.extend(
-            has_points.then(|| class.total(row).map(|points| points.to_string()).unwrap_or_default()),
-        );
+        line.push(class.total(row).map(|points| points.to_string()).unwrap_or_default());
         line
     };
-    head.push("notes".into());
-    head.extend(has_points.then(|| "points".into()));
+    head.extend(["notes", "points"].map(str::to_owned));
     csv::write(&[head].into_iter().chain(rows.iter().map(line)).collect::<Vec<_>>())
 }
 

@@ -3,7 +3,6 @@
 use super::mark_sheet::SubmittedCode;
 use crate::i18n::{LocalizedText, say};
 use crate::learn::stored_progress::StoredProgress;
-#[doc(hidden)]
 pub use wavetank_guest::{LANGUAGES, ProgrammingLanguage};
 
 /// The longest code of a server, in bytes.

@@ -34,7 +34,6 @@ pub(crate) use executor::apply;
 pub(crate) use expectation::check_goal;
 pub(crate) use help::{COMMAND_EXAMPLES, is_tool_word};
 pub use help::{COMMANDS, CommandHelp};
-#[doc(hidden)]
 pub use option_commands::changed as changed_options;
 pub(crate) use option_commands::format_time;
 pub use output::ConsoleOutput;
@@ -44,5 +43,4 @@ pub(crate) use parse::{
 };
 pub use parse::{LINE_MAX, ParsedClientRequest, parse, request};
 pub(crate) use site_commands::SiteCommand;
-#[doc(hidden)]
 pub use write_field::FieldLine;

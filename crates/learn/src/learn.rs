@@ -5,30 +5,21 @@
 
 pub mod broken_rules;
 pub mod custom_lesson_ids;
-#[doc(hidden)]
 pub mod edits;
-#[doc(hidden)]
 pub mod examples;
-#[doc(hidden)]
 pub mod fault_presets;
 pub mod figure2;
-#[doc(hidden)]
 pub mod game;
 mod goal_proposals;
 pub mod grade;
 pub mod lesson;
 mod lesson_error;
 pub mod lesson_recorder;
-#[doc(hidden)]
 pub mod markdown;
-#[doc(hidden)]
 pub mod page_address;
 pub mod progress;
 pub mod rule_pairs_report;
-#[doc(hidden)]
 pub mod run_report;
 pub mod stored_progress;
-#[doc(hidden)]
 pub mod url_query;
-#[doc(hidden)]
 pub mod what_if;

@@ -9,7 +9,6 @@
 //! assert_eq!(run.world().servers().iter().filter(|server| server.up).count(), 2);
 //! ```
 
-mod compat;
 pub mod console;
 pub mod learn;
 

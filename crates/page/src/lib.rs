@@ -33,6 +33,4 @@ mod screens;
 mod state;
 mod widgets;
 
-pub use page::startup::start;
-#[doc(hidden)]
 pub use page::startup::{start_page, start_worker};

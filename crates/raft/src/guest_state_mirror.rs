@@ -18,7 +18,6 @@ impl Node {
     ///
     /// commitIndex is clamped, because checks and pictures assume that it stays within the log, and otherwise
     /// never decreases.
-    #[doc(hidden)]
     pub fn copy_guest_state(
         &mut self,
         hard: HardState,
@@ -44,7 +43,6 @@ impl Node {
     }
 
     /// Replaces the start of a guest's log by a snapshot. Index 0 means that it has none.
-    #[doc(hidden)]
     pub fn copy_guest_snapshot(&mut self, snapshot: &Arc<Snapshot>) -> SnapshotWrite {
         self.snapshot = Some(Arc::clone(snapshot)).filter(|it| it.index > Index(0));
         self.commit_index = self.commit_index.max(snapshot.index);
@@ -55,7 +53,6 @@ impl Node {
 
 impl Log {
     /// Compacts the log, and keeps the entries after the snapshot if they follow it. Returns that as a write.
-    #[doc(hidden)]
     pub fn compact_for_guest(&mut self, snapshot: Arc<Snapshot>) -> SnapshotWrite {
         let keep = self.term_at(snapshot.index) == Some(snapshot.term);
         self.compact(snapshot.index, snapshot.term, snapshot.configuration, keep);
@@ -65,14 +62,12 @@ impl Log {
 
 impl Snapshot {
     /// A guest's snapshot. Its bytes are unknown, and so left empty, which ours never are.
-    #[doc(hidden)]
     #[must_use]
     pub fn of_guest(index: Index, term: Term, configuration: Configuration) -> Snapshot {
         Snapshot { index, term, configuration, data: Arc::default() }
     }
 
     /// Returns the number of its bytes. `None` if it is a guest's.
-    #[doc(hidden)]
     #[must_use]
     pub fn known_size(&self) -> Option<usize> {
         Some(self.data.len()).filter(|size| *size > 0)
@@ -83,7 +78,6 @@ impl Snapshot {
 const UNKNOWN_READ: ReadId = ReadId(u64::MAX);
 
 /// The protocol that defines a message's type.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RaftOrUnknownMessage {
     /// One of Raft's RPCs.
@@ -94,12 +88,10 @@ pub enum RaftOrUnknownMessage {
 
 impl MessageBody {
     /// The placeholder body of a message in [`RaftOrUnknownMessage::Unknown`].
-    #[doc(hidden)]
     pub const UNKNOWN: MessageBody =
         MessageBody::ReadIndexReply { asked: Term(0), read: UNKNOWN_READ, index: None };
 
     /// A guest's InstallSnapshot, of which only the last entry is known.
-    #[doc(hidden)]
     #[must_use]
     pub fn guest_snapshot(last_index: Index, last_term: Term) -> MessageBody {
         MessageBody::InstallSnapshot {
@@ -114,7 +106,6 @@ impl MessageBody {
     }
 
     /// Whether this came from [`MessageBody::guest_snapshot`].
-    #[doc(hidden)]
     #[must_use]
     pub fn is_guest_snapshot(&self) -> bool {
         matches!(self, MessageBody::InstallSnapshot { configuration, .. } if *configuration == Configuration::NOBODY)
@@ -123,7 +114,6 @@ impl MessageBody {
 
 impl Message {
     /// Returns whether this is one of Raft's messages or a guest's own.
-    #[doc(hidden)]
     #[must_use]
     pub fn protocol(&self) -> RaftOrUnknownMessage {
         match self.body {
@@ -134,7 +124,6 @@ impl Message {
 }
 
 /// The term of a log entry, which a guest may not reveal.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GuestEntryTerm {
     /// The entry's real term.
@@ -168,7 +157,6 @@ impl GuestEntryTerm {
 }
 
 /// The kinds of timer that a guest can set.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GuestTimer {
     /// The election timeout.

@@ -79,7 +79,6 @@ mod transfer;
 pub mod types;
 
 pub use config::{ConfigChange, ConfigChangeError, Configuration};
-#[doc(hidden)]
 pub use guest_state_mirror::{GuestEntryTerm, GuestTimer, RaftOrUnknownMessage};
 pub use interface::{Effect, Input, RefusalReason};
 pub use log::{Entries, Entry, Log, Payload};

@@ -10,7 +10,6 @@ mod election_safety;
 pub mod entry_fate;
 pub mod goal;
 pub mod history;
-#[doc(hidden)]
 pub mod imported_history_data;
 mod index_order;
 mod latest_configuration;
@@ -29,7 +28,6 @@ mod state_machine_safety;
 mod violation;
 
 pub use property::Property;
-#[doc(hidden)]
 pub use stale_reads::StaleRead;
 pub use violation::{Violation, ViolationDetail};
 
@@ -236,7 +234,6 @@ impl PropertyChecker {
     }
 
     /// Returns what a read has missed, if its answer was stale.
-    #[doc(hidden)]
     #[must_use]
     pub fn stale_read(&self, read: &FinishedRequest) -> Option<&StaleRead> {
         self.stale_reads.find(read)

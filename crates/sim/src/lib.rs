@@ -22,7 +22,6 @@
 //! ```
 
 pub mod check;
-mod compat;
 pub mod kv;
 pub mod sim;
 pub mod timeline;

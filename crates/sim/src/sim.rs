@@ -30,11 +30,10 @@ mod world;
 pub use action::{Action, ActionRefusal, CLOCK_PPM_MAX, CLOCK_PPM_MIN};
 pub use client::{ActiveRequest, Client, QUEUE_MAX, QueuedRequest};
 pub use disk::{Disk, PendingWrite};
-#[doc(hidden)]
-pub use event::ServerImplementationKind;
 pub use event::{
     Digest, Event, EventId, EventKind, ExecutedSessionCommand, FinishedRequest, GuardList, RequestOutcome,
-    SentPackets, ServerStateChange, ServerSummary, StepFactsForChecker, vote_refused,
+    SentPackets, ServerImplementationKind, ServerStateChange, ServerSummary, StepFactsForChecker,
+    vote_refused,
 };
 pub use fault_schedule::{FaultSchedules, PeriodicFaultSchedule, ScheduledRecovery};
 pub use ids::{ClientId, Endpoint, PacketName};
@@ -44,13 +43,9 @@ pub use network::{Network, Packet, cuts_between};
 pub use options::{NetworkLinkOptions, SimOptions};
 pub use packet_content::{ClientReply, DropReason, PacketContent};
 pub use range_checks::SPAN_US_MAX;
-#[doc(hidden)]
-pub use rng::FaultSamplePurpose;
-pub use rng::{DistributionShape, RandomSamplePurpose, Seed, happens, sample, within};
+pub use rng::{DistributionShape, FaultSamplePurpose, RandomSamplePurpose, Seed, happens, sample, within};
 pub use scheduled_fault_kinds::ScheduledFaultKind;
 pub use server::{MessageAwaitingWrite, PendingClientRead, ProposedRequest, RunningTimer, Server};
 pub use setup::Setup;
 pub use workload::{BACKGROUND_MAX, Workload};
-#[doc(hidden)]
-pub use world::guest_server_interface;
-pub use world::{DynEventSink, EventSink, World, WorldObserver};
+pub use world::{DynEventSink, EventSink, World, WorldObserver, guest_server_interface};

@@ -10,11 +10,9 @@ mod branch_management;
 mod checkpoints;
 pub mod compare;
 mod digest;
-#[doc(hidden)]
 pub mod event_replay;
 pub mod link;
 mod navigation;
-#[doc(hidden)]
 pub mod recorded_guest_steps;
 mod recorded_run_inputs;
 mod replay_cursor;
@@ -44,9 +42,7 @@ pub use unsaved_action_journal::{ActionJournal, JournalPlaybackPosition};
 pub use untraced_replay::{StoppableReplayObserver, UntracedReplayResult, moment, play};
 
 pub use crate::spelling::JsonParseError;
-#[doc(hidden)]
-pub use navigation::CONTEXT_EVENTS;
-pub use navigation::{JumpEventKind, SeekTarget, Timeline};
+pub use navigation::{CONTEXT_EVENTS, JumpEventKind, SeekTarget, Timeline};
 pub use replay_cursor::ReplayCursor;
 pub use replay_verification::{ReplayDivergenceRange, ReplayMatchStatus, RunPosition};
 pub use state_dump::{ClientDump, LogEntryDump, MessageDump, RunStateDump, ServerDump};
@@ -229,7 +225,6 @@ impl Run {
     }
 
     /// Like [`Run::replay`], with a trace of the last `keep` events.
-    #[doc(hidden)]
     pub fn replay_keeping(recording: &Recording, keep: usize) -> Result<Run, RecordingError> {
         recording.check()?;
         let mut run = Run::from_start(&recording.setup, recording.start.clone())?;

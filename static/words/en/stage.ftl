@@ -444,53 +444,6 @@ tape-mark-more = { $text } (and { $count } more here)
 
 ## The space-time diagram
 
-
-
-
-# The row of actions on the cluster as a whole: at most 4 letters, and in full.
-diagram-all = all
-
-# The way of an entry.
-diagram-step = { $step ->
-    [asked] { $who } sends the request to { $to }
-    [appended] { $who } is the leader and appends the entry to its log
-    [sent] { $who } sends the entry to { $to }
-    [lost] the message from { $from } to { $to } is lost
-    [stored] { $who } receives the entry from { $from } and appends it
-    [known] { $who } receives the entry, but already has it or rejects it
-    [durable] the entry is on { $who }'s disk
-    [covered] { $who }'s snapshot now covers the entry
-    [committed] { $who } knows that the entry is committed
-    [applied] { $who } applies the entry
-    [gone] { $who } no longer has the entry
-    [answered] { $who } replies to { $to }
-   *[heard] { $who } receives the reply
-}
-
-# Kinds of messages, by their letters in the diagram.
-diagram-message = { $letter ->
-    [h] heartbeat
-    [A] AppendEntries
-    [V] RequestVote
-    [P] PreVote
-    [I] InstallSnapshot
-    [T] TimeoutNow
-    [R] ReadIndex
-    [C] client request or reply
-   *[other] still in flight
-}
-
-# Above and below an exported diagram.
-diagram-title = Events { $first } to { $last }, { $from } to { $to }, { $servers ->
-    [one] 1 server
-   *[other] { $servers } servers
-}
-diagram-title-empty = No events
-diagram-title-steps = Steps 1 to { $last }
-diagram-title-signs = △ timer   ● message received   ■ written to disk   ◆ action   ○ client   ✓ commitIndex advances   ✕ lost   ‖ held or waiting
-diagram-title-letters = A AppendEntries (solid)   h heartbeat (dotted)   V RequestVote (dashed)   P PreVote   I InstallSnapshot   T TimeoutNow   R ReadIndex   C client
-diagram-title-replies = hollow letter: reply, −: denied or rejected   L, F, C: role with term
-
 ## The page
 
 page-header = Page

@@ -389,46 +389,6 @@ tape-mark-more = { $text }（此处另有 { $count } 个）
 
 ## 时空图
 
-
-
-
-diagram-all = 全部
-
-diagram-step = { $step ->
-    [asked] { $who } 把请求发送给 { $to }
-    [appended] { $who } 是领导者，把条目追加到自己的日志
-    [sent] { $who } 把条目发送给 { $to }
-    [lost] { $from } 发给 { $to } 的消息丢失
-    [stored] { $who } 追加从 { $from } 收到的条目
-    [known] { $who } 收到条目，但已经有了它，或拒绝了它
-    [durable] 条目已写入 { $who } 的磁盘
-    [covered] { $who } 的快照现已涵盖该条目
-    [committed] { $who } 得知条目已提交
-    [applied] { $who } 应用条目
-    [gone] { $who } 不再有该条目
-    [answered] { $who } 答复 { $to }
-   *[heard] { $who } 收到答复
-}
-
-diagram-message = { $letter ->
-    [h] 心跳
-    [A] AppendEntries
-    [V] RequestVote
-    [P] PreVote
-    [I] InstallSnapshot
-    [T] TimeoutNow
-    [R] ReadIndex
-    [C] 客户端请求或答复
-   *[other] 仍在途中
-}
-
-diagram-title = 事件 { $first } 到 { $last }，{ $from } 到 { $to }，{ $servers } 台服务器
-diagram-title-empty = 没有事件
-diagram-title-steps = 第 1 至 { $last } 步
-diagram-title-signs = △ 定时器   ● 收到消息   ■ 已落盘   ◆ 操作   ○ 客户端   ✓ commitIndex 前移   ✕ 丢失   ‖ 被扣留或等待中
-diagram-title-letters = A AppendEntries（实线）   h 心跳（点线）   V RequestVote（虚线）   P PreVote   I InstallSnapshot   T TimeoutNow   R ReadIndex   C 客户端
-diagram-title-replies = 空心字母：回复，−：拒绝   L、F、C：角色与任期
-
 ## 页面
 
 page-header = 页面

@@ -13,8 +13,8 @@ use wavetank::timeline::{Run, StartState};
 mod caption;
 mod extensions;
 mod fault_runs;
-mod key_events;
 mod regressions;
+mod wording;
 
 fn s(n: u8) -> ServerId {
     ServerId::new(n).unwrap()

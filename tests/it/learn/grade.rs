@@ -7,6 +7,7 @@ use wavetank::learn::lesson::{LessonScript, parse, parse_presented};
 use wavetank::learn::progress::{
     CourseProgress, LessonProgress, ProgressFileIntegrity, RecordedAnswer, SubmittedSolution,
 };
+use wavetank::learn::stored_progress::StoredProgress;
 use wavetank::timeline::{Recording, Run};
 
 const VOTES: &str = include_str!("../../../static/earlier-lessons/en/votes.md");
@@ -75,7 +76,7 @@ fn honest_and_tampered_exports_of_every_lesson_get_the_right_verdict() {
                 };
                 exports += 1;
                 assignment
-                    .grade(&CourseProgress::from_file(&record.to_file()).unwrap().0.lessons[0])
+                    .grade(&StoredProgress::parse(&record.to_file()).unwrap().record.lessons[0])
                     .tasks
                     .remove(place)
             };
@@ -155,16 +156,17 @@ fn a_saved_step_beyond_the_end_means_the_last_one() {
 #[test]
 fn a_file_says_whether_it_was_edited() {
     let record = CourseProgress { lessons: vec![done(VOTES, |_, _| 0)], ..CourseProgress::default() };
+    let read = |text: &str| StoredProgress::parse(text).ok().map(|it| (it.record.clone(), it.seal(text)));
     let file = record.to_file();
-    assert_eq!(CourseProgress::from_file(&file), Some((record.clone(), ProgressFileIntegrity::Whole)));
+    assert_eq!(read(&file), Some((record.clone(), ProgressFileIntegrity::Whole)));
     let edited = file.replacen("\"chosen\":0", "\"chosen\":1", 1);
     assert_ne!(edited, file);
-    assert_eq!(CourseProgress::from_file(&edited).unwrap().1, ProgressFileIntegrity::Changed);
+    assert_eq!(read(&edited).unwrap().1, ProgressFileIntegrity::Changed);
     // Earlier versions saved the file without a digest.
     let bare = serde_json::to_string(&record).unwrap();
-    assert_eq!(CourseProgress::from_file(&bare), Some((record, ProgressFileIntegrity::None)));
+    assert_eq!(read(&bare), Some((record, ProgressFileIntegrity::None)));
     for wrong in ["", "{}", "{\"lessons\":3}", "[1]", "\"lessons\"", &file[..file.len() / 2]] {
-        assert_eq!(CourseProgress::from_file(wrong), None, "{wrong}");
+        assert_eq!(read(wrong), None, "{wrong}");
     }
 }
 

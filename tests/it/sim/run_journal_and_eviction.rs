@@ -1,12 +1,10 @@
-//! Tests saved runs: applying the journal to a saved run, and evicting old runs.
+//! Tests saved runs: applying the journal to a saved run, and their records in the list.
 
 use crate::common;
 
 use common::s;
 use wavetank::sim::{Action, Setup};
-use wavetank::timeline::saved_run_list::{
-    BYTES_MAX, SavedRunMetadata, UNNAMED_MAX, UNTOUCHED_MAX, name_of_copy, runs_to_evict,
-};
+use wavetank::timeline::saved_run_list::{SavedRunMetadata, name_of_copy};
 use wavetank::timeline::{
     ActionJournal, JournalPlaybackPosition, Run, RunDocument, RunTimestamp, TimedAction,
 };
@@ -139,46 +137,8 @@ fn what_was_written_by_nobody_who_knows_the_run_does_no_harm() {
     assert_eq!(journal(crash(u64::MAX / 2000, 1)).applied_to(stored()), None, "longer than a run can be");
 }
 
-/// Returns `count` copies of `record` with increasing times.
-fn runs(name: &str, count: u64, record: &SavedRunMetadata) -> Vec<(String, SavedRunMetadata)> {
-    (0..count).map(|n| (format!("{name}{n}"), SavedRunMetadata { stored_ms: n, ..record.clone() })).collect()
-}
-
 fn touched() -> SavedRunMetadata {
     SavedRunMetadata { actions: 1, branches: 1, bytes: 1000, ..SavedRunMetadata::default() }
-}
-
-#[test]
-fn the_oldest_runs_that_nobody_named_make_room() {
-    let most = UNNAMED_MAX as u64;
-    assert_eq!(runs_to_evict(&runs("a", most, &touched()), &[]), [] as [&str; 0]);
-    assert_eq!(runs_to_evict(&runs("a", most + 2, &touched()), &[]), ["a0", "a1"]);
-    let spared = runs_to_evict(&runs("a", most + 2, &touched()), &["a0".into()]);
-    assert_eq!(spared, ["a1"], "one that is shown stays, and takes nobody's place");
-    assert_eq!(
-        runs_to_evict(&runs("a", 500, &SavedRunMetadata { kept: true, ..touched() }), &[]),
-        [] as [&str; 0]
-    );
-}
-
-#[test]
-fn runs_in_which_nothing_was_done_do_not_fill_the_list() {
-    let untouched = SavedRunMetadata { actions: 0, ..touched() };
-    let mut list = runs("u", UNTOUCHED_MAX as u64 + 1, &untouched);
-    list.extend(runs("a", UNNAMED_MAX as u64, &touched()));
-    assert_eq!(runs_to_evict(&list, &[]), ["u0"]);
-    let branched = SavedRunMetadata { branches: 2, ..untouched };
-    assert_eq!(runs_to_evict(&runs("b", UNTOUCHED_MAX as u64 + 1, &branched), &[]), [] as [&str; 0]);
-}
-
-#[test]
-fn too_many_bytes_make_the_oldest_unnamed_runs_go() {
-    let large = SavedRunMetadata { bytes: BYTES_MAX / 4, ..touched() };
-    assert_eq!(runs_to_evict(&runs("a", 4, &large), &[]), [] as [&str; 0]);
-    assert_eq!(runs_to_evict(&runs("a", 6, &large), &[]), ["a0", "a1"]);
-    let mut list = runs("k", 5, &SavedRunMetadata { kept: true, ..large.clone() });
-    list.extend(runs("a", 2, &touched()));
-    assert_eq!(runs_to_evict(&list, &[]), ["a0", "a1"], "named ones stay, even if that is not enough");
 }
 
 #[test]

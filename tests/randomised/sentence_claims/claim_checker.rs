@@ -5,7 +5,7 @@ use super::verify::{SentenceClaimContext, unmentioned_changes, verify_claim, wro
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use wavetank::check::{Property, PropertyChecker, Violation};
-use wavetank::explain::{EventDescriptionContext, is_key_event, is_routine, sentence};
+use wavetank::explain::{EventDescriptionContext, sentence};
 use wavetank::explore::FaultRunObserver;
 use wavetank::raft::{
     Guard, GuardObserver, Message, MessageBody, Node, Role, RoleName, ServerId, ServerSet, Term, Timer,
@@ -91,8 +91,6 @@ impl WorldObserver for SentenceClaimChecker {
         let found = found
             .chain(unmentioned_changes(&moment, &event_sentence.claims))
             .chain(wrong_commands(&moment, &event_sentence.text));
-        let skipped = is_routine(&event) && is_key_event(&event_sentence);
-        let found = found.chain(skipped.then(|| "it matters, but is skipped as routine".into()));
         let found: Vec<String> =
             found.map(|why| format!("event {}: {}\n    {why}", event.id.0, text)).collect();
         self.failures.extend(found);

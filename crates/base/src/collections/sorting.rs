@@ -3,7 +3,6 @@
 use std::cmp::Ordering;
 
 /// Sorts stably with a comparison function.
-#[doc(hidden)]
 pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
     let exchanges = sorting_swaps(items.len(), &|one, other| compare(&items[one], &items[other]));
     for (place, other) in exchanges.into_iter().enumerate() {
@@ -12,20 +11,17 @@ pub fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
 }
 
 /// Sorts stably by a key.
-#[doc(hidden)]
 pub fn sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) {
     sort_by(items, |one, other| key(one).cmp(&key(other)));
 }
 
 /// Sorts stably in ascending order.
-#[doc(hidden)]
 pub fn sort<T: Ord>(items: &mut [T]) {
     sort_by(items, T::cmp);
 }
 
 /// Collects items by inserting them one by one. `collect` into a B-tree would compile another sort for each
 /// item type.
-#[doc(hidden)]
 pub fn collect_by_insertion<C: Default + Extend<T>, T>(items: impl IntoIterator<Item = T>) -> C {
     let mut collection = C::default();
     collection.extend(items);
@@ -49,7 +45,6 @@ fn sorting_swaps(count: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Ve
 }
 
 /// Collects items into a vector, sorted stably by a key.
-#[doc(hidden)]
 pub fn by_key<T, K: Ord>(items: impl IntoIterator<Item = T>, key: impl Fn(&T) -> K) -> Vec<T> {
     let mut sorted: Vec<T> = Vec::new();
     for item in items {

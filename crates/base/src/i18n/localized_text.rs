@@ -117,7 +117,6 @@ pub fn all<T: Into<LocalizedTextArgument>>(things: impl IntoIterator<Item = T>) 
 
 /// Creates a translatable message: `say!("vote-granted", voter, candidate, term = message.term)`. As in a
 /// struct literal, `voter` is short for `voter = voter`.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! say {
     (@arg $key:ident) => { $crate::i18n::LocalizedTextArgument::from($key) };

@@ -1,7 +1,6 @@
 //! Lets a caller choose how the names in a message are spelled, at the time when it is formatted.
 
 /// The spelling of names for one reader, such as a learner who writes Python. `None` keeps the usual spelling.
-#[doc(hidden)]
 pub trait NameSpellingStyle {
     /// Returns the spelling of a whole text argument, such as the server `S1`.
     fn spell_argument(&self, _name: &str, _starts_sentence: bool) -> Option<String> {
@@ -15,7 +14,6 @@ pub trait NameSpellingStyle {
 }
 
 /// Keeps the usual spelling of all names.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct DefaultNameSpelling;
 

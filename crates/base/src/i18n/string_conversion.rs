@@ -8,7 +8,6 @@ use std::fmt;
 
 impl LocalizedText {
     /// Formats the message, with its names spelled in the given style.
-    #[doc(hidden)]
     #[must_use]
     pub fn format_with(&self, names: &dyn NameSpellingStyle) -> String {
         CatalogueMessageFormatter::new(names).format_message(self)
@@ -17,7 +16,6 @@ impl LocalizedText {
 
 impl LocalizedTextArgument {
     /// Formats the argument, with its names spelled in the given style.
-    #[doc(hidden)]
     #[must_use]
     pub fn format_with(&self, names: &dyn NameSpellingStyle) -> String {
         CatalogueMessageFormatter::new(names).format_argument(self)

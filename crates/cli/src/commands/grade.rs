@@ -37,7 +37,7 @@ pub struct GradeArgs {
     #[arg(long)]
     assume_same: bool,
     /// How to write the result [default: table, or csv or json if --out ends so]
-    #[arg(long, alias = "to", value_enum)]
+    #[arg(long, value_enum)]
     format: Option<GradeFormatArg>,
     /// Write the result to this file, in UTF-8, instead of printing it
     #[arg(long, short, value_name = "FILE")]

@@ -58,7 +58,6 @@ pub const TERM_AND_LOG_MAX: u64 = 1000;
 #[derive(Clone, Copy, ValueEnum)]
 enum SearchGranularityArg {
     /// A timeout, a request with its reply, a command, a crash with restart, or a message held back
-    #[value(alias = "gesture")]
     Move,
     /// The same, but each message is sent in one move and arrives in another
     Message,

@@ -55,7 +55,6 @@ pub enum ClusterProgressObstacle {
         term: Term,
     },
     /// A candidate reaches no majority. That blocks nobody else, so only the story tells it.
-    #[doc(hidden)]
     CannotWin { candidate: ServerId },
 }
 

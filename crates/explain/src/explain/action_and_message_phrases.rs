@@ -34,7 +34,6 @@ pub fn phrase(action: &Action) -> String {
 }
 
 /// Like [`phrase`], but not formatted yet, so that the caller can choose how servers are named.
-#[doc(hidden)]
 #[must_use]
 pub fn action_message(action: &Action) -> LocalizedText {
     action_phrase(action, "ask")

@@ -52,7 +52,6 @@ impl EventFilter {
     }
 
     /// Whether a sentence has a kind and a server that are shown.
-    #[doc(hidden)]
     #[must_use]
     pub fn matches(self, sentence: &EventSentence) -> bool {
         self.shows(sentence.kind) && self.server.is_none_or(|server| sentence.servers.contains(server))

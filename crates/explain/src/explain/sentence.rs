@@ -35,12 +35,6 @@ pub struct EventSentence {
     /// Whether the event is an action, of a person or of a schedule.
     #[serde(skip)]
     pub acted: bool,
-    /// Whether the event is a step of a request that an action submitted: it arrives, is held up or lost, or ends.
-    #[serde(skip)]
-    pub submitted: bool,
-    /// Whether a leader commits entries in the event.
-    #[serde(skip)]
-    pub commits: bool,
 }
 
 /// The objects that a sentence refers to. A click on the sentence selects them.
@@ -95,8 +89,6 @@ pub fn sentence(event: &Event, scene: EventDescriptionContext) -> EventSentence 
         kind: draft.kind,
         claims: draft.claims,
         acted: matches!(event.what, EventKind::Acted { .. }),
-        submitted: client::is_step_of_submitted(event, scene),
-        commits: event.change.is_some() && commit::advances_commit_index(event),
         about: SentenceReferences {
             event: event.id,
             server: event.server.or_else(|| action_targets(event).iter().next()),

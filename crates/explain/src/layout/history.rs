@@ -12,11 +12,8 @@ mod requests;
 mod spacing;
 mod svg;
 
-#[doc(hidden)]
 pub use chart::HistoryChart;
-#[doc(hidden)]
 pub use order::{KeyOrder, OrderVerdict};
-#[doc(hidden)]
 pub use requests::{Request, RunHistory, is_reported};
 pub use svg::{drawing, svg};
 

@@ -49,7 +49,6 @@ impl StoryLine {
     }
 
     /// Returns the sentences of the whole text, which may say more than a caption has room for.
-    #[doc(hidden)]
     #[must_use]
     pub fn list_all_sentences(&self) -> Vec<String> {
         if self.words.is_empty() {

@@ -4,7 +4,6 @@ use super::answer::QuestionAnswer;
 use crate::i18n::{LocalizedText, say};
 
 /// Returns the catalogue selectors of all glossary entries. The length of [`TERMS`] is part of a released type.
-#[doc(hidden)]
 pub fn glossary_terms() -> impl Iterator<Item = &'static str> {
     ["consensus", "state-machine-safety"].into_iter().chain(TERMS)
 }

@@ -60,7 +60,6 @@ impl RunHeadline {
     }
 
     /// Returns the event that the headline tells, unless it tells a condition.
-    #[doc(hidden)]
     #[must_use]
     pub fn event(&self) -> Option<EventId> {
         if let RunQuestion::Event(event) = self.question { Some(event) } else { None }

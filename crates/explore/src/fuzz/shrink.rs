@@ -119,7 +119,6 @@ pub fn shrink(
 type ShrinkAttemptFn<'a> = &'a mut dyn FnMut(&Recording, &Recording, u32) -> (Option<Recording>, bool);
 
 /// Shrinks a recording with the caller's own function for replaying and testing candidates.
-#[doc(hidden)]
 pub fn shrink_with(best: Recording, replays_max: u32, attempt: ShrinkAttemptFn) -> ShrinkResult {
     let mut shrinker = RecordingShrinker { best, replays: 1, replays_max, attempt, stopped: false };
     shrinker.shrink();

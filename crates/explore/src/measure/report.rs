@@ -132,7 +132,6 @@ impl ExperimentResults {
     }
 
     /// Describes the slider's setting so that it can stand alone, as in "20% loss".
-    #[doc(hidden)]
     #[must_use]
     pub fn describe_slider(&self) -> Option<LocalizedText> {
         Some(self.experiment().settings().last()?.describe_value(self.experiment().slider()?.parameter))

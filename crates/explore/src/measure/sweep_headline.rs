@@ -11,7 +11,6 @@ use crate::i18n::{LocalizedText, all, say};
 
 impl SweepResults {
     /// Names the slider's best range. Returns `None` until the whole curve is measured, and if it is flat.
-    #[doc(hidden)]
     #[must_use]
     pub fn describe_best_range(&self) -> Option<LocalizedText> {
         let experiment = self.current().experiment();

@@ -460,7 +460,6 @@ pub fn nothing_read(cluster_logs: &[ImportedClusterLog]) -> Option<LocalizedText
 }
 
 /// Whether a server says what it did or why. That is worth telling even if [`nothing_read`] allows no verdict.
-#[doc(hidden)]
 #[must_use]
 pub fn has_server_remarks(cluster_log: &ImportedClusterLog) -> bool {
     cluster_log.facts.iter().any(|fact| server_remark(cluster_log, fact).is_some())

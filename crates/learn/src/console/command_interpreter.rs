@@ -66,7 +66,6 @@ impl ConsoleShell {
     }
 
     /// Like [`Self::execute_noting`], for a line that the caller has parsed.
-    #[doc(hidden)]
     pub fn execute_parsed(
         &mut self,
         line: &str,

@@ -26,7 +26,6 @@ pub fn version_of(lesson: &Lesson, presentation: &LessonPresentation) -> String 
 }
 
 /// Returns the end of [`version_of`] a lesson with this title.
-#[doc(hidden)]
 #[must_use]
 pub fn title_suffix(title: &str) -> String {
     let mut digest = Digest::default();

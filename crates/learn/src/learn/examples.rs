@@ -82,7 +82,6 @@ fn elect_and_act(setup: &Setup, actions: impl Iterator<Item = Action>) -> Option
 }
 
 /// One of the examples that a beginner is offered first. Its title is a question.
-#[doc(hidden)]
 #[non_exhaustive]
 pub struct FirstExample {
     pub name: &'static str,
@@ -94,7 +93,6 @@ pub struct FirstExample {
     pub script: &'static str,
 }
 
-#[doc(hidden)]
 pub const FIRST: [FirstExample; 6] = [
     first("partitioned-leader", include_str!("examples/partitioned-leader.txt")),
     first("tied-vote", include_str!("examples/tied-vote.txt")),
@@ -108,7 +106,6 @@ pub const FIRST: [FirstExample; 6] = [
 ];
 
 /// Examples in which time stands still, each with the one that tells its story with running time. Links rely on their runs.
-#[doc(hidden)]
 pub const RETOLD: [(FirstExample, &str); 3] = [
     (first("two-leaders", include_str!("examples/two-leaders.txt")), "partitioned-leader"),
     (first("split-vote", include_str!("examples/split-vote.txt")), "tied-vote"),
@@ -143,14 +140,12 @@ const LESSONS: [(&str, &[&str]); 14] = [
 ];
 
 /// Returns the example that has replaced this one.
-#[doc(hidden)]
 #[must_use]
 pub fn find_successor(name: &str) -> Option<&'static str> {
     RETOLD.iter().find(|(earlier, _)| earlier.name == name).map(|(_, successor)| *successor)
 }
 
 /// Returns the example to watch after this one: the next of the first six, or else the next in its group.
-#[doc(hidden)]
 #[must_use]
 pub fn find_next(name: &str) -> Option<&'static str> {
     let name = find_successor(name).unwrap_or(name);
@@ -163,7 +158,6 @@ pub fn find_next(name: &str) -> Option<&'static str> {
 }
 
 /// Returns the lesson that explains an example.
-#[doc(hidden)]
 #[must_use]
 pub fn find_lesson(name: &str) -> Option<&'static str> {
     let name = find_successor(name).unwrap_or(name);

@@ -183,7 +183,6 @@ impl AssignmentGrader {
 
     /// Grades work that was carried over from other texts of the lesson. A run that solves a changed task
     /// settles its edit in `work`, and an answer that a flawed key can't mark gets one.
-    #[doc(hidden)]
     pub fn grade_carried(&self, work: &mut CarriedWork) -> StudentGrade {
         for (solution, has_same_scene) in std::mem::take(&mut work.earlier_runs) {
             // A slider's position means nothing in another experiment.
@@ -221,7 +220,6 @@ impl AssignmentGrader {
     }
 
     /// Returns the answers that earn the points of a step's question.
-    #[doc(hidden)]
     #[must_use]
     pub fn accepted(&self, step: usize) -> &[usize] {
         let at = self.questions.iter().position(|(other, _)| *other == step);

@@ -19,10 +19,8 @@ mod lookahead;
 mod majorities_block;
 mod markdown_line_parser;
 mod parser;
-#[doc(hidden)]
 pub mod reference;
 mod run_to_script;
-#[doc(hidden)]
 pub mod scenario;
 mod script;
 pub(super) mod shown_lesson;
@@ -34,9 +32,7 @@ pub use super::lesson_error::LessonError;
 pub use super::markdown::{InlineReferenceTarget, InlineSpan, Paragraph};
 pub use answer_key::{AnswerKind, HIDDEN, NUMBER_MAX};
 pub use attempt::{LearnerStuckReason, TaskAttempt};
-#[doc(hidden)]
 pub use authoring::checker::{LessonCheck, check_lesson, describe_slow_check, list_key_flaws};
-#[doc(hidden)]
 pub use authoring::key_text::describe_states;
 pub use authoring::student_copy::without_solutions;
 pub use authoring::validate::{judge, judge_presented};
@@ -51,21 +47,16 @@ pub use generators::ordering_puzzle::{
     EVENTS, OrderingPuzzle, OrderingPuzzleEvent, OrderingPuzzleVerdict, PuzzleEventTrigger, sorting,
 };
 pub use generators::quiz_generator::{GeneratedQuizQuestion, LEVEL_MAX, QuizEvidenceRun, question};
-#[doc(hidden)]
-pub use goals::fewest_moves::describe_shortest_known;
-pub use goals::fewest_moves::{FewestMoves, shorten};
+pub use goals::fewest_moves::{FewestMoves, describe_shortest_known, shorten};
 pub use goals::goal_tracker::GoalTracker;
 pub use goals::grading_conditions::{LessonTask, RunDisqualificationReason};
 pub use goals::solution_search::all_of;
-#[doc(hidden)]
 pub use lookahead::Lookahead;
-#[doc(hidden)]
 pub use majorities_block::MajoritiesBlock;
 pub use parser::{TEXT_MAX, parse, parse_presented};
 pub(crate) use run_to_script::apply_as_line;
 pub use run_to_script::{commands, opening};
 pub use script::{InFlightMessageAction, LessonScript, ScriptCommand};
-#[doc(hidden)]
 pub use shown_lesson::ShownLesson;
 pub use tools_for_actions::TOOLS;
 

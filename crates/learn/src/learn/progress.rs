@@ -36,7 +36,6 @@ pub struct SubmittedSolution {
 }
 
 /// The decoded content of a [`SubmittedSolution`].
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub enum DecodedSubmittedSolution<'a> {
     /// A run in which the learner's turn begins after `first_event` events.
@@ -48,14 +47,12 @@ pub enum DecodedSubmittedSolution<'a> {
 // The stored format has no field for a slider's position, so these two functions keep it in `from`.
 impl SubmittedSolution {
     /// Creates the solution to an experiment step. The format requires a run, but grading ignores `trial`.
-    #[doc(hidden)]
     #[must_use]
     pub fn from_slider(step: usize, goals: Vec<usize>, position: u64, trial: Recording) -> SubmittedSolution {
         SubmittedSolution { step, goals, from: position, run: Arc::new(trial) }
     }
 
     /// Decodes the solution. Only its `step` says whether it is a run or a slider's position.
-    #[doc(hidden)]
     #[must_use]
     pub fn content<'a>(&'a self, step: &'a StepPresentation) -> DecodedSubmittedSolution<'a> {
         match &step.measure {
@@ -134,16 +131,6 @@ impl CourseProgress {
     #[must_use]
     pub fn to_file(&self) -> String {
         with_digest(&serde_json::to_string(self).unwrap_or_default())
-    }
-
-    /// Parses a progress file, and checks its digest. `None` if the text is too long or no progress file.
-    #[must_use]
-    pub fn from_file(text: &str) -> Option<(CourseProgress, ProgressFileIntegrity)> {
-        let text = text.trim();
-        if text.len() > RECORD_MAX || !text.contains("\"lessons\"") {
-            return None;
-        }
-        Some((serde_json::from_str(text).ok()?, check_digest(text)))
     }
 }
 

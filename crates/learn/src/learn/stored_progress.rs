@@ -102,14 +102,12 @@ impl StoredProgress {
     }
 
     /// The progress in *Make it vanish*, if that is begun.
-    #[doc(hidden)]
     pub fn game(&self) -> Result<Option<GameProgress>, LocalizedText> {
         let parse = |game: &Value| GameProgress::parse(game.as_str().ok_or_else(|| say!("game-unread"))?);
         self.fields.get(GAME).map(parse).transpose()
     }
 
     /// Replaces the game, unless the stored one can't be read.
-    #[doc(hidden)]
     pub fn set_game(&mut self, game: &GameProgress) {
         if self.game().is_ok() {
             self.fields.insert(GAME.into(), game.to_string().into());
@@ -124,7 +122,6 @@ impl StoredProgress {
     }
 
     /// Removes the lessons whose names match, readable or not, and returns them as a record of their own.
-    #[doc(hidden)]
     pub fn take_lessons(&mut self, matches: &dyn Fn(&str) -> bool) -> StoredProgress {
         let mut taken = StoredProgress::default();
         taken.record.lessons = self.record.lessons.extract_if(.., |one| matches(&one.lesson)).collect();
@@ -224,14 +221,12 @@ impl StoredProgress {
 // Two texts of a lesson may share a version, as after a swap of two choices. Each has progress of its own.
 impl StoredProgress {
     /// What the student saw while making the progress of this name.
-    #[doc(hidden)]
     #[must_use]
     pub fn shown(&self, name: &str) -> Option<&ShownLesson> {
         self.shown.iter().find(|(other, _)| other == name).map(|(_, shown)| shown)
     }
 
     /// Returns the name under which progress in this text is stored: `name`, unless that holds work on another.
-    #[doc(hidden)]
     pub fn claim_name(&mut self, name: &str, shown: &ShownLesson) -> String {
         let plain = without_text_digest(name);
         let own = self.shown.iter().find(|(other, it)| it == shown && without_text_digest(other) == plain);
@@ -250,7 +245,6 @@ impl StoredProgress {
 
     /// Returns the work on all texts of the lesson whose progress is called `name`, if it is begun. Work of
     /// releases up to 0.5 counts only under that name, or with one of the `versions`.
-    #[doc(hidden)]
     #[must_use]
     pub fn carry(
         &self,
@@ -274,7 +268,6 @@ impl StoredProgress {
 
     /// Removes the answers to these questions from all texts of a lesson, before the student gives others. Uncertain
     /// ones stay, since they may belong to a question that returns.
-    #[doc(hidden)]
     pub fn withdraw_answers(
         &mut self,
         name: &str,
@@ -293,7 +286,6 @@ impl StoredProgress {
 }
 
 /// Returns the name of progress without what [`StoredProgress::claim_name`] has added.
-#[doc(hidden)]
 #[must_use]
 pub fn without_text_digest(name: &str) -> &str {
     name.rsplit_once('.')

@@ -63,12 +63,8 @@ impl WorkerHandle {
 
         let language = if job.is_for_programs() { &ENGLISH } else { PageLanguage::current() };
         let catalogue = language.meta_name();
-        // A page that was built around `ui::start` is its own worker.
-        let (module, wasm) = match dom::read_meta("page-jobs-wasm") {
-            Some(_) => ("page-jobs-module", "page-jobs-wasm"),
-            None => ("page-module", "page-wasm"),
-        };
-        let assets = [("module", module), ("wasm", wasm), ("catalogue", catalogue.as_str())];
+        let assets =
+            [("module", "page-jobs-module"), ("wasm", "page-jobs-wasm"), ("catalogue", catalogue.as_str())];
         let Ok(worker) = pack(job, files).and_then(|message| spawn(&message, &assets)) else {
             report(JobUpdate::WorkerFailed(say!("run-no-worker").into()));
             return None;

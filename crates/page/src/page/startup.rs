@@ -25,12 +25,6 @@ use wavetank_sim::timeline::StartState;
 /// How long the start waits for the tab's stored run.
 const STORAGE_WAIT_MS: u32 = 5000;
 
-/// The entry point of a module that is both the page and its worker. In a window it mounts the page into `#app`,
-/// and in a web worker it waits for jobs.
-pub fn start() {
-    if web_sys::window().is_some() { start_page() } else { start_worker() }
-}
-
 /// Waits for jobs. A module that calls only this has none of the page's components.
 pub fn start_worker() {
     log_message_coverage();

@@ -99,11 +99,6 @@ fn act(run_store: &RunStore, action: &JsValue) -> JsResult {
 
 fn perform(context: &CommandContext, what: &JsValue) -> JsResult {
     let text = what.as_string().ok_or_else(|| error("BAD_ARGUMENT", &say!("page-do-what").to_string()))?;
-    // The button stops at a walkthrough's last step, but programs of earlier releases go on from there.
-    let is_at_last = context.run_store.walkthrough().is_some_and(|view| view.is_at_last());
-    if text == "next-caption" && is_at_last && context.run_store.has_recorded_walkthrough() {
-        context.run_store.end_walkthrough();
-    }
     commands::perform_named(context, &text).map(|()| JsValue::UNDEFINED).map_err(refusal_error)
 }
 

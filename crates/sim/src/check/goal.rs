@@ -146,7 +146,6 @@ impl Goal {
     }
 
     /// Whether the goal asks for a key's value or a client's result.
-    #[doc(hidden)]
     #[must_use]
     pub fn needs_world(&self) -> bool {
         self.facts.needs_world
@@ -160,7 +159,6 @@ impl Goal {
     ///
     /// # Errors
     /// A message that says what is unknown.
-    #[doc(hidden)]
     pub fn fits_guests(&self, has_guests: bool) -> Result<(), String> {
         if has_guests && self.needs_world() { Err(say!("goal-guest-values").into()) } else { Ok(()) }
     }

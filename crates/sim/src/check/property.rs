@@ -41,7 +41,6 @@ pub enum Property {
 
 impl Property {
     /// Whether the world's servers expose enough state to check this property.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_checked_in(self, world: &crate::sim::World) -> bool {
         match self {

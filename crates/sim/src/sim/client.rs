@@ -286,7 +286,6 @@ impl Client {
     }
 
     /// Returns when the client began its latest request.
-    #[doc(hidden)]
     #[must_use]
     pub fn last_called_us(&self) -> Option<u64> {
         self.call.as_ref().map(|call| call.called_us).or(self.finished.back().map(|done| done.called_us))

@@ -55,7 +55,6 @@ pub struct Event {
 /// Whose code took a step.
 ///
 /// [`Event`] is released and cannot gain a field, so this is stored as a reserved token in [`Event::wrote`].
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ServerImplementationKind {
     /// The simulator, or our own Raft.
@@ -73,7 +72,6 @@ const BLACK_BOX_TOKEN: WriteToken = WriteToken(u32::MAX as u64);
 
 impl Event {
     /// Returns whose code took this step.
-    #[doc(hidden)]
     #[must_use]
     pub fn source(&self) -> ServerImplementationKind {
         match self.wrote {

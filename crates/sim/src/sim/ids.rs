@@ -37,14 +37,12 @@ impl ClientId {
     }
 
     /// Returns a name of at most three characters, for a lane or a card: C1, or @S3 for the client at S3.
-    #[doc(hidden)]
     #[must_use]
     pub fn short_name(self) -> String {
         self.local_server().map_or_else(|| self.to_string(), |server| format!("@{server}"))
     }
 
     /// Whether this is one of C2 to C6, which can run the background workload.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_background(self) -> bool {
         self > ClientId::PERSON && !self.is_local()

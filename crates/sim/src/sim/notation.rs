@@ -23,12 +23,11 @@ mod votes;
 
 pub use pasted::{LineSkipReason, PastedLine};
 pub use server_pattern::ServerPattern;
-#[doc(hidden)]
-pub use start_state_completion::{describe_assumed, start_text, start_text_with_terms, with_votes};
-pub use start_state_completion::{parse, with_terms};
+pub use start_state_completion::{
+    describe_assumed, parse, start_text, start_text_with_terms, with_terms, with_votes,
+};
 pub use state_pattern::ClusterStatePattern;
 pub use unreachability_proofs::{UnreachableReason, objections, unreachable};
-#[doc(hidden)]
 pub use {pasted::StateRefusal, pasted::without_typed, votes::VotedState};
 
 use super::setup::Setup;
@@ -81,7 +80,6 @@ impl fmt::Display for ServerShorthand {
 }
 
 /// Formats the terms of a log: `1122` or `9.10.12`.
-#[doc(hidden)]
 pub fn write_terms(terms: &[Term]) -> String {
     let texts: Vec<String> = terms.iter().map(Term::to_string).collect();
     match texts.as_slice() {
@@ -92,7 +90,6 @@ pub fn write_terms(terms: &[Term]) -> String {
 }
 
 /// Parses the output of [`write_terms`].
-#[doc(hidden)]
 pub fn read_terms(text: &str) -> Option<Vec<Term>> {
     let texts: Vec<&str> = match text.strip_suffix('.') {
         Some(one) => vec![one],
@@ -164,7 +161,6 @@ impl World {
 
     /// Like [`World::in_state`], for a caller that runs the world with this type of observer. Raft is compiled
     /// once for each type, and a browser would have to optimise both copies.
-    #[doc(hidden)]
     pub fn in_state_with(
         setup: &Setup,
         states: &[ServerShorthand],

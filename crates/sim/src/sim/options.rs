@@ -1,14 +1,10 @@
 //! The simulation's options: their defaults, their validation, and the table by which they are set by name.
 
-#[doc(hidden)]
 pub mod durations;
-#[doc(hidden)]
 pub mod number_parsing_and_formatting;
-#[doc(hidden)]
 pub mod presets;
 mod text_conversion;
 
-#[doc(hidden)]
 pub use text_conversion::short;
 
 use super::initial_disk::Bootstrap;

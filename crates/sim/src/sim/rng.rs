@@ -74,7 +74,6 @@ pub fn sample(seed: Seed, purpose: RandomSamplePurpose, subject: u64, moment: u6
 /// A random choice of the code that injects faults, as opposed to one of the world.
 ///
 /// [`RandomSamplePurpose`] is released and cannot gain a variant, so these are keyed as latencies of links that do not exist.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultSamplePurpose {
     /// Which message in flight to perturb, and how.

@@ -118,13 +118,6 @@ impl Timeline {
         Ok(id)
     }
 
-    /// Replaces a branch's captions.
-    pub fn set_captions(&mut self, id: BranchId, captions: Vec<Caption>) {
-        if let Some(branch) = self.branches.iter_mut().find(|branch| branch.id == id) {
-            branch.captions = Arc::new(captions);
-        }
-    }
-
     /// Renames a branch. An empty name restores the numbered default.
     pub fn rename(&mut self, id: BranchId, name: &str) {
         if let Some(branch) = self.branches.iter_mut().find(|branch| branch.id == id && branch.name != name) {

@@ -127,7 +127,6 @@ pub fn lesson(text: &str) -> Option<Result<String, LinkError>> {
 }
 
 /// Decodes a learner's code. `None` if the text is not a link to code.
-#[doc(hidden)]
 #[must_use]
 pub fn code(text: &str) -> Option<Result<String, LinkError>> {
     split_version(text, CODE).map(|(version, rest)| decode_payload(version, rest))
@@ -217,7 +216,6 @@ pub fn link_of_lesson(packed: &[u8]) -> Result<String, ShareLinkTooLong> {
 ///
 /// # Errors
 /// If the link would be too long.
-#[doc(hidden)]
 pub fn link_of_code(packed: &[u8]) -> Result<String, ShareLinkTooLong> {
     format_link(CODE, packed)
 }

@@ -74,14 +74,12 @@ impl StartState {
     }
 
     /// Whether the run has guests, whose recorded steps this holds.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_guests(&self) -> bool {
         matches!(self.kind(), StartStateKind::WithGuests(_))
     }
 
     /// Returns the initial cluster state in shorthand, without any guests' steps. `None` for a new cluster.
-    #[doc(hidden)]
     #[must_use]
     pub fn shorthand(&self) -> Option<&str> {
         match self.kind() {
@@ -327,7 +325,6 @@ impl RecordedGuestSteps {
     }
 
     /// Like [`RecordedGuestSteps::start`], for the guests of `world`.
-    #[doc(hidden)]
     #[must_use]
     pub fn start_in(&self, world: &World, shorthand: &str) -> StartState {
         let flags =

@@ -1,4 +1,4 @@
-//! The list of saved runs: each run's metadata, and which runs to evict.
+//! The list of saved runs: each run's metadata, and the list's limits.
 
 use super::{DOCUMENT, NAME_MAX, RunDocument};
 use crate::i18n::say;
@@ -71,45 +71,6 @@ impl SavedRunMetadata {
     pub fn is_untouched(&self) -> bool {
         self.actions == 0 && self.branches <= 1
     }
-}
-
-/// Returns the ids of the oldest runs that exceed the limits on count and total size. Runs that are marked
-/// `kept` or listed in `spared` are never evicted.
-#[must_use]
-pub fn runs_to_evict(runs: &[(String, SavedRunMetadata)], spared: &[String]) -> Vec<String> {
-    let mut latest: Vec<&(String, SavedRunMetadata)> = runs.iter().collect();
-    crate::collections::sort_by_key(&mut latest, |(id, record)| (std::cmp::Reverse(record.stored_ms), id));
-
-    let mut all: u64 = runs.iter().map(|(_, record)| record.bytes).sum();
-    let mut touched = 0;
-    let mut untouched = 0;
-    let mut stay = Vec::new();
-    let mut evicted = Vec::new();
-    for (id, record) in latest {
-        if record.kept || spared.contains(id) {
-            continue;
-        }
-        let (count, most) = match record.is_untouched() {
-            true => (&mut untouched, UNTOUCHED_MAX),
-            false => (&mut touched, UNNAMED_MAX),
-        };
-        *count += 1;
-        if *count > most {
-            all -= record.bytes;
-            evicted.push(id.clone());
-        } else {
-            stay.push((id, record.bytes));
-        }
-    }
-
-    evicted.reverse();
-    while all > BYTES_MAX
-        && let Some((id, bytes)) = stay.pop()
-    {
-        all -= bytes;
-        evicted.push(id.clone());
-    }
-    evicted
 }
 
 /// Returns an unused name for a copy: “A run (copy)”, “A run (copy 2)”.

@@ -22,7 +22,6 @@ impl Recording {
     }
 
     /// Says what is wrong with the start, if nothing else can have caused a violation.
-    #[doc(hidden)]
     #[must_use]
     pub fn blame_start(&self, violation: &Violation) -> Option<LocalizedText> {
         let text = self

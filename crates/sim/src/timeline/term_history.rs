@@ -198,7 +198,6 @@ pub struct TermHistory {
 // Queries.
 impl TermHistory {
     /// Whether the servers are [black boxes](World::is_black_box), so that only leaders have a known role.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_black_box(&self) -> bool {
         self.is_black_box

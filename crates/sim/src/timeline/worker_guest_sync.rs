@@ -12,7 +12,6 @@ use crate::sim::{Action, ActionRefusal, DynEventSink, EventId, SimOptions, World
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-#[doc(hidden)]
 impl Timeline {
     /// Sets whether the guests' code is running. If not, their run can be replayed but not changed.
     pub fn set_live(&mut self, is_live: bool) {

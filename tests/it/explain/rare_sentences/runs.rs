@@ -10,7 +10,6 @@ use wavetank::explore::{
 };
 use wavetank::export::{ExportFormat, replay_into};
 use wavetank::js::reach::reach;
-use wavetank::layout::diagram::SpaceTimeDiagram;
 use wavetank::learn::lesson::LessonScript;
 use wavetank::learn::lesson_recorder::proposals;
 use wavetank::raft::Index;
@@ -128,14 +127,6 @@ fn questions_about_what_is_not_there_are_answered() {
         (RunQuestion::Server(ServerWhyQuestion::NEXT, s(4)), "There is no S4. This cluster has S1 to S3."),
     ];
     check(cases.map(|(question, fragment)| (answer(&run, question), fragment)));
-}
-
-#[test]
-fn a_diagram_names_its_rows_and_messages() {
-    let mut run = cluster(3, 1);
-    play(&mut run, "cut S1 S2; timeout S1; wait 20ms");
-    let diagram = SpaceTimeDiagram::new(run.events().iter().cloned().collect(), 3);
-    check([(lines(diagram.rows()), "all"), (diagram.lines()[0].kind.name().into(), "RequestVote")]);
 }
 
 #[test]

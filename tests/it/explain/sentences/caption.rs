@@ -1,25 +1,24 @@
-//! Tests captions and key events: ongoing problems outrank events, the main point comes first, and an
-//! election is one item.
+//! Tests the headlines of ongoing problems and of events, and that an election is one item.
 
 use super::extensions::{THREE, act, change, later, set};
 use super::{by_hand, deliver, put, s, settle, start_election};
 use std::collections::BTreeSet;
-use wavetank::explain::{
-    EventDescriptionContext, HeadlineLookupResult, election_of, fold_elections, headline, is_key_event,
-    is_repeated_refusal, sentence, situation,
-};
+use wavetank::explain::{EventDescriptionContext, election_of, fold_elections, sentence, situation};
 use wavetank::kv::Op;
 use wavetank::raft::{ConfigChange, Index, Rule, Rules, ServerId, Timer, TimerRange};
-use wavetank::sim::{Action, EventId, Setup};
+use wavetank::sim::{Action, Setup};
+use wavetank::story::{CaptionScope, Narrator, caption};
 use wavetank::timeline::{Run, StartState};
 use wavetank::why_questions::{LogEntryRef, RunHeadline, RunQuestion};
 
 fn status(run: &Run) -> Option<RunHeadline> {
-    match (situation(run.world()), headline(run, EventId(0))) {
-        (Some(situation), _) => Some(RunHeadline::of_situation(run, situation)),
-        (_, HeadlineLookupResult::Found(sentence)) => Some(RunHeadline::of_event(run, &sentence)),
-        _ => None,
-    }
+    situation(run.world()).map(|situation| RunHeadline::of_situation(run, situation))
+}
+
+/// Returns the headline of the last event whose sentence contains `part`.
+fn last_headline(run: &Run, part: &str) -> RunHeadline {
+    let sentence = super::sentences(run).into_iter().rfind(|sentence| sentence.to_string().contains(part));
+    RunHeadline::of_event(run, &sentence.expect(part))
 }
 
 #[track_caller]
@@ -28,17 +27,14 @@ fn assert_says(run: &Run, text: &str, detail: &str) {
     assert_eq!((status.text.as_str(), status.detail.as_str()), (text, detail));
 }
 
-/// Returns the groups of key events, each with its size.
-fn key_event_groups(run: &Run) -> Vec<(String, usize)> {
+/// Returns the item of each election, with its number of events.
+fn elections(run: &Run) -> Vec<(String, usize)> {
     let scene = EventDescriptionContext::of(run);
-    let events = run.events().iter().filter(|event| !is_repeated_refusal(event, scene));
-    let described: Vec<_> = events
-        .map(|event| (event, sentence(event, scene)))
-        .filter(|(_, event_sentence)| is_key_event(event_sentence))
-        .collect();
+    let described: Vec<_> = run.events().iter().map(|event| (event, sentence(event, scene))).collect();
     let lines: Vec<_> = described
         .iter()
         .map(|(event, event_sentence)| (event_sentence, election_of(event, event_sentence)))
+        .filter(|(_, term)| term.is_some())
         .collect();
     let items = fold_elections(&lines).into_iter();
     items
@@ -64,7 +60,7 @@ fn too_few_running_servers_are_the_headline_unless_a_rule_is_off() {
     let mut run = led();
     act(&mut run, Action::Crash { server: s(3) });
     act(&mut run, Action::Crash { server: s(4) });
-    assert_says(&run, "S4 crashes", "");
+    assert_eq!(status(&run), None);
     act(&mut run, Action::Pause { server: s(5) });
     later(&mut run, 100);
     assert_says(
@@ -122,7 +118,7 @@ fn a_leader_in_a_minority_is_followed_from_the_partition_to_the_loss_of_its_entr
     propose(&mut run, new, "y", "4");
     act(&mut run, Action::Heal);
     later(&mut run, 500);
-    let lost = status(&run).unwrap();
+    let lost = last_headline(&run, " discards ");
     assert!(lost.text.ends_with(" discards x = 7 from term 1 (entry 1)"), "{lost:?}");
     assert_eq!(lost.detail, "It was never committed, so Raft allows this");
 }
@@ -145,10 +141,7 @@ fn a_copy_of_a_committed_entry_that_a_late_request_removes_is_not_called_uncommi
     act(&mut run, Action::Mislead { leader: s(5), follower: s(4), next: Index(2) });
     act(&mut run, Action::Send { from: s(5), to: s(4), empty: false });
     deliver(&mut run, 5, 4);
-    let HeadlineLookupResult::Found(sentence) = headline(&run, EventId(0)) else {
-        panic!("the loss is news")
-    };
-    let lost = RunHeadline::of_event(&run, &sentence);
+    let lost = last_headline(&run, " discards ");
     assert_eq!(lost.text, "S4 discards entry 2 to match S5's log");
     assert!(run.violations().is_empty() && !lost.detail.contains("never"), "{lost:?}");
 }
@@ -159,7 +152,7 @@ fn a_client_that_waits_for_a_crashed_server_is_the_headline_until_it_retries() {
     act(&mut run, put("x", "1"));
     later(&mut run, 300);
     act(&mut run, Action::Crash { server: s(1) });
-    assert_says(&run, "S1 crashes", "It was the leader for term 1");
+    assert_eq!(last_headline(&run, "S1 crashes").detail, "It was the leader for term 1");
     act(&mut run, put("x", "2"));
     assert_says(
         &run,
@@ -167,7 +160,7 @@ fn a_client_that_waits_for_a_crashed_server_is_the_headline_until_it_retries() {
         "The client has to time out before it can try another server",
     );
     later(&mut run, 2000);
-    assert!(status(&run).unwrap().text.ends_with(" commits x = 2 (entry 2)"), "{:?}", status(&run));
+    assert_eq!(status(&run), None);
 }
 
 #[test]
@@ -200,9 +193,6 @@ fn the_disk_is_mentioned_only_if_it_is_slow_or_stalled() {
 #[test]
 fn the_key_events_have_one_item_for_each_election() {
     let mut run = by_hand("S1:F1 / S2:F1 / S3:F1", &[]);
-    let elections = |run: &Run| -> Vec<_> {
-        key_event_groups(run).into_iter().filter(|(text, _)| text.contains("term")).collect()
-    };
     start_election(&mut run, 1);
     start_election(&mut run, 2);
     deliver(&mut run, 1, 2);
@@ -215,14 +205,16 @@ fn the_key_events_have_one_item_for_each_election() {
     assert_eq!(elections(&run), [(won.into(), 6)]);
 }
 
-/// Returns the captions and key events of a run with writes, crashes, restarts, partitions and repairs.
+/// Returns the captions of a run with writes, crashes, restarts, partitions and repairs.
 fn shown_in_ordinary_run(seed: u64) -> Vec<(String, bool)> {
     let mut run = Run::new(&Setup::new(5, seed)).unwrap();
+    let mut narrator = Narrator::default();
     let (mut shown, mut last) = (Vec::new(), None);
     for round in 0..10 {
         for _ in 0..90 {
             later(&mut run, 10);
-            let now = status(&run).map(|status| (status.text, status.detail));
+            let now =
+                caption(&mut narrator, &run, CaptionScope::Run).map(|status| (status.text, status.detail));
             if let Some((text, detail)) = now.clone().filter(|_| now != last) {
                 shown.extend([(text, true), (detail, false)]);
             }
@@ -249,7 +241,6 @@ fn shown_in_ordinary_run(seed: u64) -> Vec<(String, bool)> {
             act(&mut run, put(["x", "y"][dice as usize / 64 % 2], &(round + 1).to_string()));
         }
     }
-    shown.extend(key_event_groups(&run).into_iter().map(|(text, _)| (text, false)));
     shown.retain(|(text, _)| !text.is_empty());
     shown
 }

@@ -11,7 +11,6 @@ const REFUSALS: [Rule; 3] = [Rule::OneVotePerTerm, Rule::CommitOnlyCurrentTerm, 
 impl Round {
     /// Whether the round is worth a press of *Next*. Routine never is, such as a server that times out again. While time is
     /// stopped, every message is an action, so only those count that change or refuse something.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_stop(&self, is_time_stopped: bool) -> bool {
         let event = self.last();

@@ -16,37 +16,6 @@ use crate::sim::{
     RequestOutcome, ServerSummary,
 };
 
-/// Whether an event is a step of a request that an action submitted, as opposed to one of the background workload.
-pub(crate) fn is_step_of_submitted(event: &Event, scene: EventDescriptionContext) -> bool {
-    let Some(client) = affected_client(event) else { return false };
-    // Clients other than the user's also run the workload, so check where the latest request came from.
-    let by_action = |other: &Event| match other.what {
-        EventKind::Acted { action: Action::Submit { client: Some(by), .. }, refused: None }
-            if by == client =>
-        {
-            Some(true)
-        }
-        EventKind::Ticked { client: by } if by == client && !other.sent.is_empty() => Some(false),
-        _ => None,
-    };
-    !client.is_background() || scene.before(event.id).find_map(by_action) == Some(true)
-}
-
-/// Returns the client whose request arrives, is queued, is lost or ends in this event. A redirect does not
-/// count, since it only repeats the server's decision.
-fn affected_client(event: &Event) -> Option<ClientId> {
-    let (EventKind::Delivered { message, content: PacketContent::Request { .. } }
-    | EventKind::Dropped { message, .. }
-    | EventKind::Queued { message, .. }) = &event.what
-    else {
-        return event.finished.as_ref().map(|finished| finished.client);
-    };
-    match (message.from, message.to) {
-        (Endpoint::Client(client), _) | (_, Endpoint::Client(client)) => Some(client),
-        _ => None,
-    }
-}
-
 /// Says that a client sends a request. A local client's name already tells where that goes.
 pub(super) fn describe_sending(
     client: Endpoint,

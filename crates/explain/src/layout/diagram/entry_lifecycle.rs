@@ -2,13 +2,8 @@
 
 use super::{DiagramRow, SpaceTimeDiagram, event_endpoint, message_of};
 use crate::collections::Set;
-use crate::i18n::say;
 use crate::raft::{Index, MessageBody, RoleName, ServerId, Term};
-use crate::sim::{ClientId, Endpoint, Event, EventId, EventKind, PacketContent, PacketName};
-use std::fmt;
-
-/// The most steps that are listed.
-pub const STEPS_MAX: usize = 300;
+use crate::sim::{ClientId, Event, EventId, EventKind, PacketContent, PacketName};
 
 /// What happened to the entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -48,8 +43,6 @@ pub struct EntryLifecycleEvent {
     pub place: usize,
     /// The event.
     pub event: EventId,
-    /// The event's time, in microseconds.
-    pub at_us: u64,
     /// The server or client at which the step happened.
     pub who: DiagramRow,
     /// What happened to the entry there.
@@ -58,49 +51,11 @@ pub struct EntryLifecycleEvent {
     pub message: Option<PacketName>,
 }
 
-impl EntryLifecycleEventKind {
-    /// Returns the selector for the message catalogue.
-    fn catalogue_selector(self) -> &'static str {
-        match self {
-            EntryLifecycleEventKind::Asked => "asked",
-            EntryLifecycleEventKind::Appended => "appended",
-            EntryLifecycleEventKind::Sent => "sent",
-            EntryLifecycleEventKind::Lost => "lost",
-            EntryLifecycleEventKind::Stored => "stored",
-            EntryLifecycleEventKind::Known => "known",
-            EntryLifecycleEventKind::Durable => "durable",
-            EntryLifecycleEventKind::Covered => "covered",
-            EntryLifecycleEventKind::Committed => "committed",
-            EntryLifecycleEventKind::Applied => "applied",
-            EntryLifecycleEventKind::Gone => "gone",
-            EntryLifecycleEventKind::Answered => "answered",
-            EntryLifecycleEventKind::Heard => "heard",
-        }
-    }
-}
-
-impl fmt::Display for EntryLifecycleEvent {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // Steps without a message get empty endpoints, which their sentences do not use.
-        let end = |end: fn(PacketName) -> Endpoint| self.message.map(|name| end(name).to_string());
-        let (from, to) = (end(|name| name.from), end(|name| name.to));
-        let (from, to) = (from.unwrap_or_default(), to.unwrap_or_default());
-        say!("diagram-step", step = self.kind.catalogue_selector(), who = self.who.to_string(), from, to)
-            .fmt(f)
-    }
-}
-
 /// Everything that happened to one log entry within a diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EntryLifecycle {
-    /// The entry's index.
-    pub index: Index,
-    /// The entry's term.
-    pub term: Term,
-    /// The first [`STEPS_MAX`] steps, in order.
+    /// The steps, in order.
     pub steps: Vec<EntryLifecycleEvent>,
-    /// The number of steps that were left out.
-    pub more: usize,
     /// The messages that carried the entry.
     pub messages: Set<PacketName>,
 }
@@ -122,10 +77,7 @@ pub fn follow(diagram: &SpaceTimeDiagram, index: Index, term: Term) -> EntryLife
     for place in 0..diagram.events().len() {
         way.visit_event(place);
     }
-
-    let more = way.steps.len().saturating_sub(STEPS_MAX);
-    way.steps.truncate(STEPS_MAX);
-    EntryLifecycle { index, term, steps: way.steps, more, messages: way.messages }
+    EntryLifecycle { steps: way.steps, messages: way.messages }
 }
 
 /// The messages that carry the entry.
@@ -198,8 +150,7 @@ impl EntryLifecycleBuilder<'_> {
         let event = self.event(place);
         let who = event_endpoint(event).or_else(|| message.map(|name| name.to.into()));
         let Some(who) = who else { return };
-        let (id, at_us) = (event.id, event.at_us);
-        self.steps.push(EntryLifecycleEvent { place, event: id, at_us, who, kind, message });
+        self.steps.push(EntryLifecycleEvent { place, event: event.id, who, kind, message });
     }
 
     /// Records all steps of the entry in one event.
@@ -334,7 +285,7 @@ impl EntryLifecycleBuilder<'_> {
     /// messages and those still in flight.
     fn client_message(&self, name: PacketName) -> Option<(bool, u32)> {
         let line = self.diagram.line(name)?;
-        match &self.event(line.end.place()?).what {
+        match &self.event(line.end?).what {
             EventKind::Delivered { content, .. } | EventKind::Dropped { content, .. } => match content {
                 PacketContent::Request { serial, .. } => Some((true, *serial)),
                 PacketContent::Response { serial, .. } => Some((false, *serial)),

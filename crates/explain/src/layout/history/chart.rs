@@ -11,7 +11,6 @@ use crate::layout::text_width::{cut_end, first_fitting, width};
 
 /// A history's geometry, and its drawing.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[doc(hidden)]
 pub struct HistoryChart {
     pub diagram: ClientHistoryDiagram,
     /// A bar's key is its operation's place in the history.

@@ -11,7 +11,6 @@ const JUDGED: usize = 60;
 const STEPS_MAX: u64 = 20_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[doc(hidden)]
 pub enum OrderVerdict {
     Explained,
     Unexplained,
@@ -23,7 +22,6 @@ pub enum OrderVerdict {
 
 /// An order of one key's requests. Its numbers are places in the history.
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)]
 pub struct KeyOrder {
     pub key: String,
     pub verdict: OrderVerdict,

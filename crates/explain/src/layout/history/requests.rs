@@ -31,7 +31,6 @@ pub struct Request {
 /// A run's latest requests in the order of their calls. Their times only count calls and answers, since in manual
 /// mode all of them happen in one microsecond.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[doc(hidden)]
 pub struct RunHistory {
     pub operations: Vec<HistoryOperation>,
     pub requests: Vec<Request>,
@@ -140,7 +139,6 @@ impl RunHistory {
 }
 
 /// Whether the run's own checks have found an answer stale or wrong.
-#[doc(hidden)]
 #[must_use]
 pub fn is_reported(run: &Run, done: &FinishedRequest) -> bool {
     let is_about = |it: &Violation| {

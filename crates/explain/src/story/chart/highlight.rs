@@ -1,7 +1,7 @@
 //! Fades everything in a chart that has nothing to do with what is selected.
 
 use super::{MessageChart, PartSubject};
-use crate::layout::diagram::{CausalRelation, EVENTS_MAX, SpaceTimeDiagram, follow};
+use crate::layout::diagram::{EVENTS_MAX, SpaceTimeDiagram, follow};
 use crate::raft::{Index, Term};
 use crate::sim::EventId;
 use crate::timeline::Run;
@@ -21,15 +21,14 @@ impl MessageChart {
     /// Keeps what happened before an event, and what happened after it, in Lamport's sense.
     pub fn highlight_cone(&mut self, run: &Run, event: EventId) {
         let diagram = self.build_diagram(run);
-        let Some(cone) = diagram.place(event).and_then(|it| diagram.cone(it, CausalRelation::HappenedBefore))
-        else {
+        let Some(cone) = diagram.place(event).and_then(|it| diagram.cone(it)) else {
             return;
         };
         self.fade_unless(|subject| {
             let whole = subject
                 .message
                 .and_then(|name| diagram.line(name))
-                .filter(|it| it.sent_by.and(it.end.place()).is_some());
+                .filter(|it| it.sent_by.and(it.end).is_some());
             match whole {
                 Some(line) => cone.has_line(line),
                 // What lies beyond the diagram may be a cause.
@@ -44,7 +43,7 @@ impl MessageChart {
         let first = run.events().partition_point(|it| Some(it.id) < ids.clone().min());
         let end = run.events().partition_point(|it| Some(it.id) <= ids.clone().max());
         let events = run.events().range(first.max(end.saturating_sub(EVENTS_MAX))..end);
-        SpaceTimeDiagram::new(events.cloned().collect(), run.world().servers().len() as u8)
+        SpaceTimeDiagram::new(events.cloned().collect())
     }
 
     fn fade_unless(&mut self, is_kept: impl Fn(PartSubject) -> bool) {

@@ -49,7 +49,6 @@ fn find_host(owner: DiagramRow) -> Option<ServerId> {
     match owner {
         DiagramRow::Server(id) => Some(id),
         DiagramRow::Client(id) => id.local_server(),
-        DiagramRow::Hand => None,
     }
 }
 

@@ -65,7 +65,6 @@ impl SettingTrialResults {
     }
 
     /// Like [`SettingTrialResults::name`], with another word for the parameter.
-    #[doc(hidden)]
     #[must_use]
     pub fn name_as(&self, key: &str) -> String {
         let values = Vec::from_iter(self.compared.iter().map(|&it| self.setting.format_value(it)));
@@ -118,7 +117,6 @@ impl ExperimentResults {
     }
 
     /// Runs some of the missing trials, enough to keep all threads busy.
-    #[doc(hidden)]
     #[must_use]
     pub fn advance(self, threads: usize) -> ExperimentResults {
         self.run_batches(threads.max(1) as u32, threads, |_| true)

@@ -128,7 +128,6 @@ impl Experiment {
     }
 
     /// Parses a lesson's `measure` block, which has the first defaults unless it says `defaults=2`.
-    #[doc(hidden)]
     pub fn parse_lesson_block(text: &str) -> Result<Experiment, ExperimentError> {
         Experiment::parse_with(text, INTERACTIVE_TRIALS_MAX, DefaultsVersion::First)
     }
@@ -403,7 +402,6 @@ impl Experiment {
     }
 
     /// Returns the name of the varied parameters as it was typed.
-    #[doc(hidden)]
     #[must_use]
     pub fn varied_name(&self) -> String {
         let lines = self.list_lines(0);

@@ -49,7 +49,6 @@ impl TrialSetting {
     }
 
     /// Runs the trial with this seed, and returns its number of events as a measure of its cost.
-    #[doc(hidden)]
     #[must_use]
     pub fn count_events(&self, seed: u64) -> u64 {
         let Some(mut trial) = RunningTrial::begin(self, seed) else { return 0 };

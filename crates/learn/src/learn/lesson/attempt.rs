@@ -79,7 +79,6 @@ impl TaskAttempt {
     }
 
     /// Prepares a search from the moment that was followed last. `is_reached` says which `kept:` goals are done.
-    #[doc(hidden)]
     #[must_use]
     pub fn look_ahead<'a>(
         &'a self,
@@ -105,7 +104,6 @@ impl TaskAttempt {
     /// Returns the learner's score so far, in which messages cost the same in any order.
     ///
     /// A par does count the late messages that its task needs. Not counting those must not beat it.
-    #[doc(hidden)]
     #[must_use]
     pub fn score(&self, par: Option<FewestMoves>) -> u32 {
         let moves = self.tracker.learner_moves();

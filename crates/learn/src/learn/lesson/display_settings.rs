@@ -45,7 +45,6 @@ pub struct LessonPresentation {
     /// What the parser found that is no error in any format, such as text below a task's solution.
     pub(super) warnings: Vec<LessonError>,
     /// The line and the address of each link.
-    #[doc(hidden)]
     pub links: Vec<(usize, String)>,
 }
 
@@ -56,10 +55,8 @@ pub struct StepPresentation {
     /// The parts of the picture named by the latest `show:` line. `None` shows everything.
     pub layers: Option<Vec<&'static str>>,
     /// Whether this step has `show: none`, and so no picture.
-    #[doc(hidden)]
     pub hides_picture: bool,
     /// The server that the latest `show:` line names, as in `inside S2`.
-    #[doc(hidden)]
     pub inside: Option<ServerId>,
     /// The highlighted log entries.
     pub cells: Vec<(ServerId, Index)>,
@@ -90,17 +87,14 @@ pub struct StepPresentation {
     /// The experiment that the step shows instead of a cluster.
     pub measure: Option<ExperimentLessonStep>,
     /// The drawing of two majorities that the step shows instead of a cluster.
-    #[doc(hidden)]
     pub majorities: Option<MajoritiesBlock>,
     /// The servers that the picture is limited to. `None` shows all.
     pub focus: Option<ServerSet>,
     /// For a step that was added after the lesson was handed out, its number from 1.
     pub inserted_as: Option<usize>,
     /// The step's text with its lists and tables.
-    #[doc(hidden)]
     pub blocks: Vec<Block>,
     /// What the learner is told once the task is solved.
-    #[doc(hidden)]
     pub ending: Option<Paragraph>,
     /// The conditions of answers that also have `[x]` or `[ ]`, by line. The mark counts, and the checker compares.
     pub(super) marked_conditions: Vec<(usize, Goal)>,
@@ -145,7 +139,6 @@ pub struct LessonButtonOrSlider {
 
 impl LessonPresentation {
     /// Whether the checker's findings are errors instead of warnings.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_strict(&self) -> bool {
         self.format.is_strict()
@@ -159,7 +152,6 @@ impl LessonPresentation {
     }
 
     /// All answers that earn a question's points.
-    #[doc(hidden)]
     #[must_use]
     pub fn accepted(&self, lesson: &Lesson, step: usize, run: &Run) -> Vec<usize> {
         let question = lesson.steps.get(step).and_then(|step| step.question.as_ref());
@@ -336,7 +328,6 @@ impl LessonButtonOrSlider {
     }
 
     /// Whether the control sends a request from the client at a server.
-    #[doc(hidden)]
     #[must_use]
     pub fn uses_local_client(&self) -> bool {
         self.tools().iter().any(|tool| tools_for_command("client").any(|local| local == tool))

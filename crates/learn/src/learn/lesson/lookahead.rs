@@ -20,7 +20,6 @@ const PROOF_DEPTH: u32 = 40;
 const HINT_STEPS: u32 = 10_000;
 
 /// The futures of an attempt, from its current moment.
-#[doc(hidden)]
 pub struct Lookahead<'a> {
     tracker: &'a GoalTracker,
     shown: &'a StepPresentation,

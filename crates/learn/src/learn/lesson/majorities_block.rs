@@ -9,7 +9,6 @@ use crate::timeline::Run;
 
 /// A drawing of two groups of servers. It neither uses nor changes the lesson's run.
 #[derive(Clone, Debug, PartialEq)]
-#[doc(hidden)]
 pub struct MajoritiesBlock {
     pub(super) cluster: LessonStartBlock,
     /// The line `given:`, and what it says.

@@ -1,4 +1,4 @@
-//! Commands that programs and links of earlier releases rely on.
+//! Commands that addresses and programs use, and that no button has.
 
 use super::harness::tab::Tab;
 use crate::state::setup::screen_route::ScreenRoute;

@@ -97,7 +97,6 @@ impl ServerPattern {
     }
 
     /// The term and index of the last entry, if they are known. They are all that a voter compares (§5.4.1).
-    #[doc(hidden)]
     #[must_use]
     pub fn log_end(&self) -> Option<(Term, Index)> {
         self.entries.as_deref().map(end_of).or(self.last_entry)

@@ -44,7 +44,6 @@ impl ClusterStatePattern {
     }
 
     /// Like [`ClusterStatePattern::parse`], with all that is known of a refusal.
-    #[doc(hidden)]
     pub fn read(text: &str) -> Result<ClusterStatePattern, StateRefusal> {
         let pattern = ClusterStatePattern::read_lenient(text)?;
         pattern.servers.iter().try_for_each(ServerPattern::check).map_err(String::from)?;
@@ -61,7 +60,6 @@ impl ClusterStatePattern {
     }
 
     /// Like [`ClusterStatePattern::parse_lenient`], with all that is known of a refusal.
-    #[doc(hidden)]
     pub fn read_lenient(text: &str) -> Result<ClusterStatePattern, StateRefusal> {
         let Some((shorthand, typed)) = text.split_once(TYPED) else {
             return ClusterStatePattern::parse_pasted(text);
@@ -82,7 +80,6 @@ impl ClusterStatePattern {
     ///
     /// # Errors
     /// As for [`ClusterStatePattern::parse`].
-    #[doc(hidden)]
     pub fn parse_shorthand(text: &str) -> Result<ClusterStatePattern, String> {
         shorthand_parser::read(text).map(ClusterStatePattern::new).map_err(|why| shortened(why.into()))
     }
@@ -139,7 +136,6 @@ impl ClusterStatePattern {
     }
 
     /// Returns one of the patterns that have a whole log where this one has only the last entry.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_example_logs(&self) -> ClusterStatePattern {
         ClusterStatePattern { servers: with_example_logs(&self.servers), ..self.clone() }

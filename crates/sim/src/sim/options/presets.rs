@@ -38,7 +38,6 @@ pub fn is_system(name: &str) -> bool {
 }
 
 /// Says where a preset differs from the system whose name it has. `docs/systems.md` has the sources.
-#[doc(hidden)]
 #[must_use]
 pub fn describe_model(name: &str) -> Option<LocalizedText> {
     if HASHICORP_PRODUCTS.contains(&name) {

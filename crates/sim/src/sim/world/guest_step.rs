@@ -16,28 +16,24 @@ use std::sync::Arc;
 
 impl World {
     /// Makes these servers guests, run by `guests`. They must be down: a guest begins with a restart.
-    #[doc(hidden)]
     pub fn attach_guests(&mut self, guest_ids: ServerSet, guests: Arc<dyn GuestDriver>) {
         self.guest_ids = guest_ids;
         self.guests = Some(guests);
     }
 
     /// The servers whose code is not ours.
-    #[doc(hidden)]
     #[must_use]
     pub fn guest_ids(&self) -> ServerSet {
         self.guest_ids
     }
 
     /// Marks the guests as [black boxes](World::is_black_box).
-    #[doc(hidden)]
     pub fn mark_black_box(&mut self) {
         self.is_black_box = true;
     }
 
     /// Whether the guests report only their terms, whether they lead, and what they apply. A node's log then holds
     /// the applied commands, with unknown terms, and the rest of its state means nothing.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_black_box(&self) -> bool {
         self.is_black_box
@@ -45,7 +41,6 @@ impl World {
 
     /// Lets a guest that leads append a command in a later step, while its client waits. In recordings of
     /// earlier releases, that client is refused at once.
-    #[doc(hidden)]
     pub fn allow_late_appends(&mut self) {
         self.guests_may_append_later = true;
     }
@@ -58,7 +53,6 @@ impl World {
     ///
     /// # Errors
     /// If any server is a guest.
-    #[doc(hidden)]
     pub fn check_own_code(&self) -> Result<(), LocalizedText> {
         if self.guest_ids.is_empty() { Ok(()) } else { Err(say!("cannot-without-own-code")) }
     }
