@@ -121,7 +121,7 @@ fn odd_files_in_an_archive_keep_their_rows_and_do_not_stop_the_class() {
         "b.zip,0,0,,,,The zip archive is empty",
         "c.zip,0,0,,,,There are more than 100",
         "%D5%C5/d,1,1",
-        "Éé/d,1,1",
+        "%90%82/d,1,1",
     ] {
         assert!(out.contains(line), "{line}\n{out}");
     }

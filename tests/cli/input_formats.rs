@@ -114,12 +114,11 @@ fn a_lesson_and_a_students_file_give_the_same_grade_however_they_were_saved() {
         )
     };
     let expected = grade(lesson.as_bytes(), work.as_bytes());
-    let forms: [fn(&str) -> Vec<u8>; 5] = [
+    let forms: [fn(&str) -> Vec<u8>; 4] = [
         |text| format!("\u{feff}{}", text.replace('\n', "\r\n")).into(),
         |text| text.replace('\n', "\r").into(),
         |text| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect(),
-        |text| text.encode_utf16().flat_map(u16::to_be_bytes).collect(),
-        |text| text.chars().map(|letter| u8::try_from(letter).unwrap()).collect(),
+        |text| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_be_bytes).collect(),
     ];
     for form in forms {
         assert_eq!(grade(&form(&lesson), &form(&work)), expected);
@@ -129,12 +128,20 @@ fn a_lesson_and_a_students_file_give_the_same_grade_however_they_were_saved() {
     let cut =
         wavetank(&["grade", &written("cut.json", &work[..900]), "--assignment", &made("typed/week5.md")]);
     assert!(cut.out.contains("is damaged (EOF"), "{}", cut.out);
-    let gbk = wavetank(&[
-        "lesson",
-        "check",
-        &written("gbk.md", b"# \xd1\xa1\xbe\xd9\xb0\xb2\xc8\xab\nminutes: 1\n"),
-    ]);
-    assert!(gbk.code == 2 && gbk.err.contains("Save it as UTF-8"), "{}", gbk.err);
+}
+
+#[test]
+fn a_file_in_another_encoding_is_named_and_refused_by_every_command() {
+    let file = written("polish.txt", b"# \xa3\xf3d\x9f\ncity = \xa3\xf3d\x9f\n");
+    for command in ["run", "lesson check", "sheet", "check-history", "measure", "merge", "shrink"] {
+        let output = wavetank(&[command.split(' ').collect(), vec![file.as_str()]].concat());
+        assert_eq!(output.code, 2, "{command}");
+        assert!(
+            output.err.contains("polish.txt") && output.err.contains("Save it as UTF-8"),
+            "{command}: {}",
+            output.err
+        );
+    }
 }
 
 #[test]

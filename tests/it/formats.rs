@@ -1,6 +1,7 @@
 //! Files of other programs, imported and exported.
 
 mod client_history_import;
+mod encodings;
 mod export;
 mod goals_in_imported_logs;
 mod import_view;

@@ -1,4 +1,4 @@
-//! Tests that `fluent-bundle` parses every catalogue file, and formats every message as our own reader does.
+//! Tests that `fluent-bundle` parses every catalogue file, and formats every message as our own formatter does.
 
 use crate::common::folders::read_visible;
 use fluent_bundle::{FluentArgs, FluentBundle, FluentResource, FluentValue};

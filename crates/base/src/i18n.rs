@@ -12,6 +12,7 @@ mod catalogue;
 #[cfg(any(test, english = "built_in"))]
 mod english_catalogue;
 mod english_source;
+mod formatter;
 mod localized_text;
 mod message_coverage;
 mod name_style;

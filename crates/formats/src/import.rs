@@ -23,7 +23,6 @@ mod leaders_by_term;
 mod merge;
 mod parsed_file_contents;
 mod property_checks;
-mod protobuf;
 mod read;
 mod rollbacks;
 mod server_state_reconstruction;

@@ -3,15 +3,13 @@
 use crate::collections::sort_by;
 use crate::i18n::{LocalizedText, say};
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
+use percent_encoding::{CONTROLS, percent_encode};
 use rawzip::{CompressionMethod, ZipArchive};
 
 /// The size of the largest archive, in bytes.
 pub const ARCHIVE_MAX: u64 = 200_000_000;
 /// The most bytes that all archives of a class may unpack to.
 pub(super) const UNPACKED_MAX: u64 = 500_000_000;
-
-/// The letters in the upper half of code page 437, the encoding of file names in older archives.
-const CP437: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑ";
 
 /// A file in an archive.
 pub(super) struct ZipEntry<'a> {
@@ -76,20 +74,11 @@ pub(super) fn list_entries(bytes: &[u8], most: usize) -> Result<(Vec<ZipEntry<'_
     if entries.is_empty() { Err(say!("grade-zip-empty")) } else { Ok((entries, system_files)) }
 }
 
+/// A name that isn't UTF-8 is percent-encoded, so that it stays unique and no code page has to be guessed.
 fn decode_path(bytes: &[u8]) -> String {
-    let letter = |byte: &u8| {
-        byte.checked_sub(128).map_or(Some(char::from(*byte)), |upper| CP437.chars().nth(upper.into()))
-    };
-    // A name in an unknown code page is percent-encoded, so that it stays unique.
-    let legacy = || {
-        bytes.iter().map(letter).collect::<Option<String>>().unwrap_or_else(|| {
-            bytes
-                .iter()
-                .map(|byte| if byte.is_ascii() { char::from(*byte).into() } else { format!("%{byte:02X}") })
-                .collect()
-        })
-    };
-    str::from_utf8(bytes).map_or_else(|_| legacy(), String::from).replace('\\', "/")
+    let name =
+        str::from_utf8(bytes).map_or_else(|_| percent_encode(bytes, CONTROLS).to_string(), String::from);
+    name.replace('\\', "/")
 }
 
 impl ZipEntry<'_> {

@@ -1,5 +1,8 @@
 # What every message can be made of: times, lists.
 
+# The language whose plural rules choose among variants such as `[one]`.
+language-code = en
+
 time-us = { $number } µs
 time-ms = { $number } ms
 time-s = { $number } s

@@ -74,12 +74,11 @@ foreign-nothing-read = No term, vote or leader was read from { $files } ({ $kind
 foreign-record-too-long = A single record is larger than 256 MB. Is the file damaged?
 foreign-gzip-damaged = This gzip file is damaged. Copy it again.
 file-too-long = The file is longer than { $most } bytes. Is it the right file?
-file-binary = This is binary data, not a text file. Is it the right file?
+file-binary = This is binary data, not a text file. Is it the right file? If it is, save it as UTF-8.
 file-hidden = Hidden files and folders are not read.
 file-archive = This is a { $kind } archive. Unpack it first; only gzip files can be read directly.
-file-unknown-encoding = This text is not in UTF-8, UTF-16 or Windows-1252 (byte { $byte }). Save it as UTF-8.
+file-not-utf-8 = This file isn't in UTF-8. Save it as UTF-8 and try again.
 foreign-gzip-cut-off = the end of the gzip file is missing; everything before it was read
-foreign-gzip-stray = the gzip file has bytes that are not part of its compressed data; they were skipped
 
 # Damage in a file that was read.
 foreign-cut-off = the last record is incomplete, as after a crash

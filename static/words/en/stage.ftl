@@ -527,6 +527,7 @@ page-refused = Nothing was done: { $why }.
 page-address-act = ‘do={ $act }’ in the address had no effect: { $why }.
 page-do-what = do: pass the name of an action, such as "play" or "crash S1".
 page-not-fetched = Could not fetch { $file } ({ $why }). Check the connection and try again.
+page-not-read = Could not read { $file }. { $why }
 page-status-code = the server returned { $code }
 
 ## Runs

@@ -2,6 +2,8 @@
 #
 # 论文 Figure 2 的字段名（commitIndex、votedFor…）、RPC 名、命令名和选项名保持原文。
 
+language-code = zh
+
 time-us = { $number } µs
 time-ms = { $number } ms
 time-s = { $number } s

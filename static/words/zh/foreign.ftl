@@ -74,12 +74,11 @@ foreign-nothing-read = 没有从 { $files }（{ $kind }）中读到任期、投�
 foreign-record-too-long = 有一条记录超过 256 MB。文件是否已损坏？
 foreign-gzip-damaged = 此 gzip 文件已损坏。请重新复制。
 file-too-long = 文件超过 { $most } 字节。是否选错了文件？
-file-binary = 这是二进制数据，不是文本文件。是否选错了文件？
+file-binary = 这是二进制数据，不是文本文件。是否选错了文件？如果没有选错，请另存为 UTF-8。
 file-hidden = 隐藏的文件和文件夹不会被读取。
 file-archive = 这是 { $kind } 压缩包。请先解压；只有 gzip 可以直接读取。
-file-unknown-encoding = 此文本的编码不是 UTF-8、UTF-16 或 Windows-1252（第 { $byte } 字节）。请另存为 UTF-8。
+file-not-utf-8 = 此文件的编码不是 UTF-8。请另存为 UTF-8 后重试。
 foreign-gzip-cut-off = gzip 文件缺少末尾；之前的内容都已读取
-foreign-gzip-stray = gzip 文件中有不属于任何成员的字节，已跳过
 
 # 已读取的文件中的损坏。
 foreign-cut-off = 最后一条记录不完整，崩溃之后会出现这种情况

@@ -464,6 +464,7 @@ page-refused = 没有执行任何操作：{ $why }。
 page-address-act = 地址中的“do={ $act }”没有起作用：{ $why }。
 page-do-what = do：请传入操作的名称，例如 "play" 或 "crash S1"。
 page-not-fetched = 无法获取 { $file }（{ $why }）。请检查网络连接后重试。
+page-not-read = 无法读取 { $file }。{ $why }
 page-status-code = 服务器返回 { $code }
 
 ## 运行

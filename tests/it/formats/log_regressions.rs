@@ -185,18 +185,18 @@ fn a_torn_write_and_a_stuttering_step_are_no_damage() {
 }
 
 #[test]
-fn gaps_are_mentioned() {
-    let table = [
-        ("missing-segment", "the segment before this one is missing"),
-        ("bytes-between-members", "not part of its compressed data"),
-    ];
-    for (name, words) in table {
-        let cluster_log = made(name, ".gz");
-        let remarks = cluster_log.files.iter().flat_map(|file| &file.damage);
-        let remarks: Vec<String> = remarks.map(|damage| damage.what.to_string()).collect();
-        assert!(remarks.iter().any(|remark| remark.contains(words)), "{name}: {remarks:?}");
-        assert_eq!(violated(&cluster_log), BTreeMap::new(), "{name}");
-    }
+fn a_gap_is_mentioned() {
+    let cluster_log = made("missing-segment", ".gz");
+    let remarks = cluster_log.files.iter().flat_map(|file| &file.damage);
+    let remarks: Vec<String> = remarks.map(|damage| damage.what.to_string()).collect();
+    assert!(remarks.iter().any(|it| it.contains("the segment before this one is missing")), "{remarks:?}");
+    assert_eq!(violated(&cluster_log), BTreeMap::new());
+}
+
+#[test]
+fn a_gzip_file_with_other_bytes_between_its_streams_is_refused_rather_than_read_in_part() {
+    let refusal = opened(&files("made/bytes-between-members", &[".gz"]), 1 << 16).unwrap_err();
+    assert!(refusal.contains("This gzip file is damaged"), "{refusal}");
 }
 
 #[test]

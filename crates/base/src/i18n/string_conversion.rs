@@ -1,6 +1,6 @@
 //! Converts translatable messages to strings in the current language.
 
-use super::catalogue::CatalogueMessageFormatter;
+use super::formatter::CatalogueMessageFormatter;
 use super::localized_text::{LocalizedText, LocalizedTextArgument};
 use super::name_style::{DefaultNameSpelling, NameSpellingStyle};
 use serde::{Serialize, Serializer};

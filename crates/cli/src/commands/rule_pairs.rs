@@ -84,7 +84,7 @@ fn read_facts(path: &InputFile) -> Result<Vec<RulePairSearchResult>, CliError> {
         Err(why) if why.kind() == std::io::ErrorKind::NotFound => return Ok(Vec::new()),
         bytes => bytes.map_err(|why| read_error(path, &why))?,
     };
-    let text = String::from_utf8_lossy(&bytes);
+    let text = wavetank_formats::import::text(&bytes, usize::MAX).map_err(|why| file_error(path, why))?;
     let fact = |(number, line): (usize, &str)| {
         serde_json::from_str(line).map_err(|why| file_error(path, format!("line {}: {why}.", number + 1)))
     };

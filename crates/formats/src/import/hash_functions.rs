@@ -1,6 +1,6 @@
 //! Checksums for verifying imported files, and a hash for comparing the payloads of log entries.
 
-use crc::{CRC_32_ISCSI, CRC_32_ISO_HDLC, Crc};
+use crc::{CRC_32_ISCSI, Crc};
 use serde_json::Value;
 
 /// Returns the SHA-1 hash, with which OVSDB checks its records.
@@ -11,15 +11,13 @@ pub(super) fn sha1(data: &[u8]) -> [u8; 20] {
 /// A CRC-32 algorithm that can continue from a stored checksum.
 pub(super) struct ResumableCrc(Crc<u32>);
 
-/// The CRC-32 of gzip (RFC 1952).
-pub(super) static GZIP: ResumableCrc = ResumableCrc(Crc::<u32>::new(&CRC_32_ISO_HDLC));
 /// CRC-32C, with which etcd checks its write-ahead log.
 pub(super) static CASTAGNOLI: ResumableCrc = ResumableCrc(Crc::<u32>::new(&CRC_32_ISCSI));
 
 impl ResumableCrc {
     /// Extends the checksum `before` with `data`. The checksum of no data is 0.
     pub(super) fn extend(&self, before: u32, data: &[u8]) -> u32 {
-        // Both algorithms reflect and invert their result, so undo that to get the state back.
+        // The algorithm reflects and inverts its result, so undo that to get the state back.
         let mut digest = self.0.digest_with_initial(!before.reverse_bits());
         digest.update(data);
         digest.finalize()
@@ -83,8 +81,7 @@ mod tests {
 
     #[test]
     fn cyclic_checks_are_those_of_their_catalogue_and_go_on_where_they_stopped() {
-        // The check values of CRC-32/ISO-HDLC and CRC-32/ISCSI.
-        assert_eq!(GZIP.extend(0, b"123456789"), 0xcbf4_3926);
+        // The check value of CRC-32/ISCSI.
         assert_eq!(CASTAGNOLI.extend(0, b"123456789"), 0xe306_9283);
         assert_eq!(CASTAGNOLI.extend(CASTAGNOLI.extend(0, b"1234"), b"56789"), 0xe306_9283);
     }

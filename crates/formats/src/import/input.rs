@@ -3,7 +3,7 @@
 mod encoding;
 mod gunzip;
 
-pub(super) use encoding::{TextDecoder, to_text};
+pub(super) use encoding::TextDecoder;
 pub(super) use gunzip::{AutoDecompressor, MAGIC};
 
 use crate::i18n::{LocalizedText, say};
@@ -12,11 +12,11 @@ use std::borrow::Cow;
 /// The number of leading bytes from which a file's format is detected, as by [`is_supported`](super::is_supported).
 pub const PREVIEW: usize = 128 << 10;
 
-/// Decodes a whole file, gzipped or not, from UTF-8, UTF-16 or Windows-1252. The result has no byte-order
-/// mark, and its lines end with `\n`.
+/// Decodes a whole file, gzipped or not, from UTF-8 or from UTF-16 with a byte-order mark. The result has no
+/// such mark, and its lines end with `\n`.
 ///
 /// # Errors
-/// When the file is not text, is damaged, or decodes to more than `bytes_max` bytes.
+/// When the file is in another encoding or not text, is damaged, or decodes to more than `bytes_max` bytes.
 pub fn text(bytes: &[u8], bytes_max: usize) -> Result<String, LocalizedText> {
     let mut unpacker = AutoDecompressor::default();
     let mut decoder = TextDecoder::default();
@@ -37,10 +37,7 @@ pub fn text(bytes: &[u8], bytes_max: usize) -> Result<String, LocalizedText> {
         return Err(too_long());
     }
 
-    String::from_utf8(decoded).or_else(|error| match encoding::is_western(error.as_bytes()) {
-        true => Ok(to_text(error.as_bytes()).into_owned()),
-        false => Err(say!("file-unknown-encoding", byte = error.utf8_error().valid_up_to().to_string())),
-    })
+    String::from_utf8(decoded).ok().filter(|_| !decoder.is_damaged).ok_or_else(|| say!("file-not-utf-8"))
 }
 
 /// Decodes the first bytes of a file. Returns an empty string if it is not text.
@@ -49,7 +46,7 @@ pub fn preview(head: &[u8]) -> String {
     let mut decoder = TextDecoder::default();
     let mut decoded = Vec::new();
     match decoder.feed(&decompressed_head(head), &mut decoded).and_then(|()| decoder.finish(&mut decoded)) {
-        Ok(()) => to_text(&decoded).into_owned(),
+        Ok(()) => String::from_utf8_lossy(&decoded).into_owned(),
         Err(_) => String::new(),
     }
 }

@@ -3,6 +3,7 @@
 
 mod etcd_log;
 mod etcd_membership_changes;
+mod etcd_protobuf;
 mod etcd_trace;
 mod etcd_wal;
 mod etcd_wal_segments;
@@ -152,6 +153,6 @@ fn parse_json_document(bytes: &[u8], last: bool, draft: &mut ImportedFileFacts) 
             Some(say!("foreign-document-too-large", megabytes = DOCUMENT_MAX >> 20, values = VALUES_MAX));
         return None;
     }
-    let parsed = last.then(|| serde_json::from_str(&super::input::to_text(bytes)))?;
+    let parsed = last.then(|| serde_json::from_str(&String::from_utf8_lossy(bytes)))?;
     parsed.map_err(|why| draft.report_damage(why.line() as u64, say!("foreign-no-json"))).ok()
 }

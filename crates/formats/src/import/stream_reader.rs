@@ -1,9 +1,9 @@
 //! Reads an imported file chunk by chunk: detects its format, and feeds it to the matching reader.
 
 use super::cluster_log::{FileDamage, ImportedLogFormat};
-use super::hash_functions::GZIP;
+use super::hash_functions::CASTAGNOLI;
 use super::history::porcupine::has_only_notes;
-use super::input::{AutoDecompressor, PREVIEW, TextDecoder, decompressed_head, preview, to_text};
+use super::input::{AutoDecompressor, PREVIEW, TextDecoder, decompressed_head, preview};
 use super::parsed_file_contents::ImportedFileFacts;
 use super::read::{self, FormatReader, WalSegment, binary_system, reader_for_format, text_system};
 use crate::i18n::{LocalizedText, say};
@@ -15,7 +15,7 @@ const BINARY_HEAD: usize = 1024;
 const WAITING_MAX: usize = 256 << 20;
 
 /// A streaming reader for one imported file. It accepts gzip, and every encoding that [`text`](super::text)
-/// does.
+/// does. Damaged bytes are replaced, since the rest of a log is still worth reading.
 pub struct StreamingLogImporter {
     name: String,
     decompressor: AutoDecompressor,
@@ -93,7 +93,7 @@ impl StreamingLogImporter {
         let (reader, mut draft) = at_work.ok_or_else(|| say!("file-binary"))?;
         if draft.system == ImportedLogFormat::PySyncObj {
             // A journal does not name its server, so servers with the same log have equal files.
-            check.0 = GZIP.extend(check.0, name.as_bytes());
+            check.0 = CASTAGNOLI.extend(check.0, name.as_bytes());
         }
         draft.damage.extend(loss.map(|what| FileDamage { at: 0, what, usual: false }));
         Ok(ParsedLogFile { name, file_facts: draft, fingerprint: check, segment: reader.into_segment() })
@@ -102,7 +102,8 @@ impl StreamingLogImporter {
 
 impl FormatDispatcher {
     fn take(&mut self, piece: &[u8], last: bool) -> Result<(), LocalizedText> {
-        self.fingerprint = (GZIP.extend(self.fingerprint.0, piece), self.fingerprint.1 + piece.len() as u64);
+        self.fingerprint =
+            (CASTAGNOLI.extend(self.fingerprint.0, piece), self.fingerprint.1 + piece.len() as u64);
         match &mut self.decoder {
             Some(decoder) => decoder.feed(piece, &mut self.waiting)?,
             None => self.waiting.extend_from_slice(piece),
@@ -118,7 +119,7 @@ impl FormatDispatcher {
             decoder.finish(&mut self.waiting)?;
         }
         if self.active_reader.is_none() && (last || self.waiting.len() >= PREVIEW) {
-            let head = to_text(&self.waiting[..self.waiting.len().min(PREVIEW)]);
+            let head = String::from_utf8_lossy(&self.waiting[..self.waiting.len().min(PREVIEW)]);
             let system = text_system(&head)?;
             self.active_reader = Some((reader_for_format(system, &head), ImportedFileFacts::new(system)));
         }

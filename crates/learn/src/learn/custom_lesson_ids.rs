@@ -37,8 +37,7 @@ pub fn title_suffix(title: &str) -> String {
 #[must_use]
 pub fn is_lesson(file: &str, head: &str) -> bool {
     let is_markdown = [".md", ".markdown"].iter().any(|end| file.to_lowercase().ends_with(end));
-    let mut lines =
-        head.trim_start_matches('\u{feff}').lines().map(str::trim).filter(|line| !line.is_empty());
+    let mut lines = head.lines().map(str::trim).filter(|line| !line.is_empty());
     let has_title = lines.next().is_some_and(|line| line.starts_with('#'));
     is_markdown || has_title && lines.take(8).any(|line| line.to_lowercase().starts_with("minutes"))
 }

@@ -45,8 +45,7 @@ impl StoredProgress {
             return Err(say!("learn-no-record", kind = crate::file_type::recognise(text).to_string()));
         }
 
-        let mut fields: Map<String, Value> =
-            serde_json::from_str(text.trim_start_matches('\u{feff}')).map_err(damaged)?;
+        let mut fields: Map<String, Value> = serde_json::from_str(text).map_err(damaged)?;
         fields.remove("seal");
         let lessons = match fields.remove(LESSONS).unwrap_or_default() {
             Value::Array(lessons) => lessons,

@@ -2,13 +2,17 @@
 
 use super::host;
 use wavetank_base::i18n::say;
+use wavetank_formats::import;
+use wavetank_sim::timeline::TEXT_MAX;
 
 /// Fetches a text file, by its path relative to the page. An error is a message for the user.
 pub async fn text(path: &str) -> Result<String, String> {
-    host::fetch_text(path).await.map_err(|why| {
+    let bytes = host::fetch_bytes(path).await.map_err(|why| {
         report_missing();
-        say!("page-not-fetched", file = path, why).into()
-    })
+        say!("page-not-fetched", file = path, why)
+    })?;
+    // A teacher may have put the file there, in any encoding.
+    import::text(&bytes, TEXT_MAX).map_err(|why| say!("page-not-read", file = path, why).into())
 }
 
 /// Tells `static/loader.js` that a file did not arrive. It checks whether a new version has replaced this one.

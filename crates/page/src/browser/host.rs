@@ -1,7 +1,7 @@
 //! What the page needs from its tab in order to open and render. Native tests get `simulated_host.rs` instead.
 
 use super::downloads;
-use js_sys::{Function, Promise, Reflect};
+use js_sys::{Function, Promise, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use wavetank_base::i18n::say;
@@ -33,15 +33,15 @@ pub fn download_text(text: &str, kind: &str, name: &str) -> Result<(), JsValue> 
     downloads::download_as(&text.into(), kind, name)
 }
 
-/// Fetches a text file, or returns the browser's reason why it could not.
-pub async fn fetch_text(path: &str) -> Result<String, String> {
+/// Fetches a file, or returns the browser's reason why it could not.
+pub async fn fetch_bytes(path: &str) -> Result<Vec<u8>, String> {
     request(path).await.map_err(|why| {
         let message = |why: JsValue| why.dyn_into::<js_sys::Error>().ok().map(|error| error.message().into());
         why.as_string().or_else(|| message(why)).unwrap_or_default()
     })
 }
 
-async fn request(path: &str) -> Result<String, JsValue> {
+async fn request(path: &str) -> Result<Vec<u8>, JsValue> {
     let window = window().ok_or(JsValue::NULL)?;
     let request = Request::new_with_str(path)?;
     // The offline copy may hold a newer build too (static/offline/worker.js).
@@ -54,15 +54,12 @@ async fn request(path: &str) -> Result<String, JsValue> {
     if !response.ok() {
         return Err(say!("page-status-code", code = response.status().to_string()).to_string().into());
     }
-    let text = JsFuture::from(read_text(path, &response)?).await?;
-    Ok(text.as_string().unwrap_or_default())
-}
-
-/// A release packs its catalogues, and `static/loader.js` supplies the decoder.
-fn read_text(path: &str, response: &Response) -> Result<Promise, JsValue> {
     if !path.ends_with(".xz") {
-        return response.text();
+        return Ok(Uint8Array::new(&JsFuture::from(response.array_buffer()?).await?).to_vec());
     }
+
+    // A release packs its catalogues, and `static/loader.js` supplies the decoder.
     let read: Function = Reflect::get(&js_sys::global(), &"wavetankReadText".into())?.dyn_into()?;
-    read.call2(&JsValue::NULL, &path.into(), response)?.dyn_into()
+    let text: Promise = read.call2(&JsValue::NULL, &path.into(), &response)?.dyn_into()?;
+    Ok(JsFuture::from(text).await?.as_string().unwrap_or_default().into())
 }

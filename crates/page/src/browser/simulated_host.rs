@@ -48,12 +48,12 @@ pub fn download_text(text: &str, _kind: &str, name: &str) -> Result<(), wasm_bin
     Ok(())
 }
 
-pub async fn fetch_text(path: &str) -> Result<String, String> {
+pub async fn fetch_bytes(path: &str) -> Result<Vec<u8>, String> {
     let replaced = BROWSER.with_borrow(|browser| browser.files.get(path).cloned());
     let read = |path: &str| std::fs::read_to_string(format!("../../static/{path}")).ok();
     // The build puts the earlier lessons beside the others.
     let text = replaced.unwrap_or_else(|| read(path).or_else(|| read(&format!("earlier-{path}"))));
-    text.ok_or_else(|| say!("page-status-code", code = "404").into())
+    text.map(String::into_bytes).ok_or_else(|| say!("page-status-code", code = "404").into())
 }
 
 pub fn spawn_local(task: impl Future<Output = ()> + 'static) {

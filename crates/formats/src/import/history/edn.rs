@@ -1,5 +1,8 @@
 //! Parses EDN (github.com/edn-format/edn), the notation of Jepsen's histories, with Clojure's extensions. It
 //! also accepts JSON, by treating commas as white space and skipping colons.
+//!
+//! `clojure-reader` 0.7 misreads what Clojure prints: it refuses `##NaN`, `##Inf`, `#'var` and the escapes `\u` and `\f`, and it
+//! takes the `^` before metadata for a value. `edn-rs` is deprecated.
 
 use crate::collections;
 use crate::i18n::{LocalizedText, say};

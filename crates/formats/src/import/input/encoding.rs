@@ -1,13 +1,10 @@
 //! Decodes a text file to UTF-8 with `\n` line ends, chunk by chunk.
 //!
-//! Bytes that are not valid UTF-8 pass through, and [`to_text`] reads them as Windows-1252.
+//! A file is UTF-8 unless it begins with the byte-order mark of UTF-16. No other encoding is guessed.
 //!
-//! The standard library decodes UTF-8 and UTF-16. `encoding_rs` would replace only the table for
-//! Windows-1252, and would change results: it maps the five undefined bytes to control characters instead of
-//! U+FFFD, by which binary files are recognised.
+//! The standard library does the decoding, because `encoding_rs` links all its tables: they add 100 kB to a module in xz format.
 
 use crate::i18n::{LocalizedText, say};
-use std::borrow::Cow;
 
 /// The number of bytes that decide the encoding.
 const SAMPLE: usize = 4096;
@@ -26,7 +23,7 @@ const ARCHIVES: [(&str, usize, &[u8]); 6] = [
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum TextEncoding {
-    Bytes,
+    Utf8,
     Utf16 { big_endian: bool },
 }
 
@@ -37,6 +34,8 @@ pub(in crate::import) struct TextDecoder {
     waiting: Vec<u8>,
     /// The number of NULs before the text.
     pub(super) nuls: usize,
+    /// Whether the UTF-16 was damaged. Damaged UTF-8 is passed on as it is.
+    pub(super) is_damaged: bool,
     /// Carriage returns whose meaning depends on the next byte.
     carriage_returns: usize,
 }
@@ -51,7 +50,7 @@ impl TextDecoder {
         mut piece: &[u8],
         out: &mut Vec<u8>,
     ) -> Result<(), LocalizedText> {
-        if self.encoding == Some(TextEncoding::Bytes) {
+        if self.encoding == Some(TextEncoding::Utf8) {
             self.normalise_line_ends(piece, out);
             return Ok(());
         }
@@ -74,11 +73,7 @@ impl TextDecoder {
     /// When the file is binary or an archive.
     pub(in crate::import) fn finish(&mut self, out: &mut Vec<u8>) -> Result<(), LocalizedText> {
         self.decode(out)?;
-        if self.waiting.len() == 1 {
-            // Big-endian text without a mark lost its first NUL, and was read as little-endian.
-            self.waiting.push(0);
-            self.decode(out)?;
-        }
+        self.is_damaged |= !self.waiting.is_empty();
         out.extend(std::iter::repeat_n(b'\n', std::mem::take(&mut self.carriage_returns)));
         Ok(())
     }
@@ -96,6 +91,7 @@ impl TextDecoder {
             let mut units: Vec<u16> = bytes.as_chunks().0.iter().copied().map(unit).collect();
             units.pop_if(|unit| (0xd800..0xdc00).contains(unit));
             self.waiting = bytes.split_off(2 * units.len());
+            self.is_damaged |= char::decode_utf16(units.iter().copied()).any(|letter| letter.is_err());
             bytes = String::from_utf16_lossy(&units).into_bytes();
         }
         self.normalise_line_ends(&bytes, out);
@@ -128,7 +124,6 @@ fn detect_encoding(sample: &[u8]) -> Result<(TextEncoding, usize), LocalizedText
         return Err(say!("file-archive", kind = *kind));
     }
 
-    let nuls_from = |first: usize| sample.iter().skip(first).step_by(2).filter(|byte| **byte == 0).count();
     let is_control = |byte: &&u8| matches!(byte, 1..=6 | 0x0e..=0x1a | 0x1c..=0x1f);
     let stretches_of_nuls = sample.windows(2).filter(|pair| pair[0] != 0 && pair[1] == 0).count();
     match sample {
@@ -136,38 +131,14 @@ fn detect_encoding(sample: &[u8]) -> Result<(TextEncoding, usize), LocalizedText
         [0x89, b'P', b'N', b'G', ..] | [0xff, 0xd8, 0xff, ..] | [b'%', b'P', b'D', b'F', ..] => {
             Err(say!("file-binary"))
         }
-        [0xef, 0xbb, 0xbf, ..] => Ok((TextEncoding::Bytes, 3)),
+        [0xef, 0xbb, 0xbf, ..] => Ok((TextEncoding::Utf8, 3)),
+        // The mark of UTF-32 begins like that of UTF-16.
+        [0xff, 0xfe, 0, 0, ..] => Err(say!("file-binary")),
         [0xff, 0xfe, ..] => Ok((TextEncoding::Utf16 { big_endian: false }, 2)),
         [0xfe, 0xff, ..] => Ok((TextEncoding::Utf16 { big_endian: true }, 2)),
-        _ if nuls_from(0) == 0 && nuls_from(1) > sample.len() / 3 => {
-            Ok((TextEncoding::Utf16 { big_endian: false }, 0))
-        }
-        _ if stretches_of_nuls > 4 || sample.iter().filter(is_control).count() > sample.len() / 50 => {
-            Err(say!("file-binary"))
-        }
-        _ => Ok((TextEncoding::Bytes, 0)),
+        // UTF-16 without a mark ends here too, since every other byte of it is a NUL.
+        _ if stretches_of_nuls > 4.min(sample.len() / 8) => Err(say!("file-binary")),
+        _ if sample.iter().filter(is_control).count() > sample.len() / 50 => Err(say!("file-binary")),
+        _ => Ok((TextEncoding::Utf8, 0)),
     }
-}
-
-/// The characters 0x80 to 0x9f of Windows-1252. The others are those of Unicode.
-const WINDOWS_1252: &str = "€\u{fffd}‚ƒ„…†‡ˆ‰Š‹Œ\u{fffd}Ž\u{fffd}\u{fffd}‘’“”•–—˜™š›œ\u{fffd}žŸ";
-
-/// Reads bytes as UTF-8, and those that are not valid in it as Windows-1252.
-pub(in crate::import) fn to_text(bytes: &[u8]) -> Cow<'_, str> {
-    if let Ok(text) = std::str::from_utf8(bytes) {
-        return text.into();
-    }
-    let western = |byte: &u8| WINDOWS_1252.chars().nth(usize::from(byte & 0x7f)).unwrap_or(char::from(*byte));
-    let mut text = String::with_capacity(bytes.len());
-    for chunk in bytes.utf8_chunks() {
-        text.push_str(chunk.valid());
-        text.extend(chunk.invalid().iter().map(western));
-    }
-    text.into()
-}
-
-/// Whether bytes that are not UTF-8 can be Windows-1252. Western text has few letters beyond ASCII in a row; text in GBK, Shift JIS
-/// or Windows-1251 has many.
-pub(super) fn is_western(bytes: &[u8]) -> bool {
-    bytes.split(u8::is_ascii).all(|run| run.len() < 5 || std::str::from_utf8(run).is_ok())
 }

@@ -3,8 +3,9 @@
 //! etcd commits every change, and decides only when it applies one whether it is valid: `ValidateConfigurationChange` in
 //! `server/etcdserver/api/membership/cluster.go`.
 
+use super::etcd_protobuf::{ConfChange, ConfChangeV2, ConfState};
 use crate::import::parsed_file_contents::ImportedFileFacts;
-use crate::import::protobuf::{decode_fields, integer_fields};
+use prost::Message;
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -51,11 +52,9 @@ pub(super) fn decode_member_changes(
     body: &[u8],
     draft: &mut ImportedFileFacts,
 ) -> Box<[EtcdMemberChange]> {
-    let with_key = |wanted| decode_fields(body).into_iter().flatten().filter(move |(key, _)| *key == wanted);
     match kind {
-        1 if let Some([_, kind, id]) = integer_fields(body) => {
-            let member = with_key(4)
-                .find_map(|(_, context)| serde_json::from_str(str::from_utf8(context.bytes()).ok()?).ok());
+        1 if let Ok(ConfChange { kind, node_id: id, context }) = ConfChange::decode(body) => {
+            let member = str::from_utf8(&context).ok().and_then(|json| serde_json::from_str(json).ok());
             let member: EtcdMemberInfo = member.unwrap_or_default();
             if !member.name.is_empty() {
                 let server = draft.get_or_add_server(&format!("{id:x}"));
@@ -63,20 +62,17 @@ pub(super) fn decode_member_changes(
             }
             [EtcdMemberChange { kind, id, member }].into()
         }
-        2 => {
-            let all = with_key(2).filter_map(|(_, change)| integer_fields(change.bytes()));
-            all.map(|[kind, id]| EtcdMemberChange { kind, id, member: EtcdMemberInfo::default() }).collect()
-        }
+        2 if let Ok(ConfChangeV2 { changes }) = ConfChangeV2::decode(body) => changes
+            .into_iter()
+            .map(|it| EtcdMemberChange { kind: it.kind, id: it.node_id, member: EtcdMemberInfo::default() })
+            .collect(),
         _ => Box::default(),
     }
 }
 
-/// Returns the voters in a snapshot record's field `conf_state`, which exists since etcd 3.5.
-pub(super) fn voters_of(snapshot: &[u8]) -> Option<Box<[u64]>> {
-    let (_, state) = decode_fields(snapshot)?.into_iter().find(|(key, _)| *key == 3)?;
-    let voters =
-        decode_fields(state.bytes())?.into_iter().filter(|(key, _)| *key == 1).map(|(_, id)| id.number());
-    Some(voters.collect::<Box<[u64]>>()).filter(|voters| !voters.is_empty() && !voters.contains(&0))
+/// Returns the voters of a snapshot's configuration, if it has valid ones.
+pub(super) fn voters_of(ConfState { voters }: ConfState) -> Option<Box<[u64]>> {
+    (!voters.is_empty() && !voters.contains(&0)).then(|| voters.into())
 }
 
 #[derive(Default)]

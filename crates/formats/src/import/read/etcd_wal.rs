@@ -6,12 +6,13 @@
 
 use super::FormatReader;
 use super::etcd_membership_changes::{decode_member_changes, voters_of};
+use super::etcd_protobuf::{Entry, HardState, Metadata, Record, Snapshot};
 use super::etcd_wal_segments::{WalHardState, WalRecord, WalSegment};
 use crate::i18n::say;
 use crate::import::cluster_log::{FileDamage, ImportedEntryKind, IndexAndTerm};
 use crate::import::hash_functions::{CASTAGNOLI, hash_bytes};
 use crate::import::parsed_file_contents::{ImportLimit, ImportedFileFacts, SkipReason};
-use crate::import::protobuf::{decode_fields, integer_fields};
+use prost::Message;
 
 /// The most records that are kept of one file.
 const RECORDS_MAX: usize = 2_000_000;
@@ -30,10 +31,8 @@ const SNAPSHOT: u64 = 5;
 /// Whether `head` begins like a segment: with a record that holds the previous segment's CRC.
 pub(super) fn has_signature(head: &[u8]) -> bool {
     let Some((length, _)) = head.first_chunk().and_then(|frame| frame_of(*frame)) else { return false };
-    let record = head.get(8..).and_then(|rest| rest.get(..length)).and_then(decode_fields);
-    length < 32
-        && record
-            .is_some_and(|record| record.first().is_some_and(|(key, kind)| (*key, kind.number()) == (1, CRC)))
+    let record = head.get(8..).and_then(|rest| rest.get(..length));
+    length < 32 && record.is_some_and(|record| Record::decode(record).is_ok_and(|record| record.kind == CRC))
 }
 
 /// Decodes a frame header into the lengths of the record and of its padding. Returns `None` if the length is
@@ -99,18 +98,17 @@ impl EtcdWalReader {
     }
 
     fn record(&mut self, bytes: &[u8], draft: &mut ImportedFileFacts) {
-        let record = decode_fields(bytes);
-        let field = |number| record.as_ref()?.iter().find(|(key, _)| *key == number).map(|(_, field)| *field);
-        let kind = field(1).map_or(0, |kind| kind.number());
-        let crc = field(2).map_or(0, |crc| crc.number() as u32);
-        let data = field(3).map_or(&[][..], |data| data.bytes());
+        // A damaged record keeps the fields before the damage, since its CRC is needed to check the next one.
+        let mut record = Record::default();
+        let is_decoded = record.merge(bytes).is_ok();
+        let (kind, crc, data) = (record.kind, record.crc, &record.data[..]);
 
         if kind == CRC && self.at == 0 {
             (self.segment.first_crc, self.segment.last_crc) = (crc, crc);
             return;
         }
 
-        let is_whole = record.is_some() && CASTAGNOLI.extend(self.segment.last_crc, data) == crc;
+        let is_whole = is_decoded && CASTAGNOLI.extend(self.segment.last_crc, data) == crc;
         if !is_whole && self.is_torn(bytes) {
             draft.damage.push(FileDamage { at: self.at, what: say!("foreign-torn"), usual: true });
             self.ended = true;
@@ -120,7 +118,7 @@ impl EtcdWalReader {
         // Continue from the stored CRC, so that one damaged record does not invalidate all later ones.
         self.segment.last_crc = crc;
         if !is_whole || self.store_record(kind, data, draft).is_none() {
-            let is_changed = record.is_some() && !is_whole;
+            let is_changed = is_decoded && !is_whole;
             draft.report_damage(
                 self.at,
                 if is_changed { say!("foreign-hash") } else { say!("foreign-no-record") },
@@ -149,15 +147,21 @@ impl EtcdWalReader {
     /// Decodes and stores a record. Returns `None` if it is malformed.
     fn store_record(&mut self, kind: u64, data: &[u8], draft: &mut ImportedFileFacts) -> Option<()> {
         match kind {
-            METADATA => self.segment.member = self.segment.member.or(Some(integer_fields(data)?)),
+            METADATA => {
+                let Metadata { node_id, cluster_id } = Metadata::decode(data).ok()?;
+                self.segment.member.get_or_insert([node_id, cluster_id]);
+            }
             ENTRY => self.entry(data, draft)?,
             STATE => {
-                let [term, vote, commit] = integer_fields(data)?;
+                let HardState { term, vote, commit } = HardState::decode(data).ok()?;
                 self.push(WalRecord::State(WalHardState { term, vote, commit }), draft);
             }
             SNAPSHOT => {
-                let [index, term] = integer_fields(data)?;
-                self.push(WalRecord::Snapshot(IndexAndTerm { index, term }, voters_of(data)), draft);
+                let Snapshot { index, term, conf_state } = Snapshot::decode(data).ok()?;
+                self.push(
+                    WalRecord::Snapshot(IndexAndTerm { index, term }, conf_state.and_then(voters_of)),
+                    draft,
+                );
             }
             _ => draft.count_skipped(SkipReason::Details),
         }
@@ -165,13 +169,9 @@ impl EtcdWalReader {
     }
 
     fn entry(&mut self, data: &[u8], draft: &mut ImportedFileFacts) -> Option<()> {
-        let [kind, term, index] = integer_fields(data)?;
-        let body = decode_fields(data)?
-            .into_iter()
-            .find(|(key, _)| *key == 4)
-            .map_or(&[][..], |(_, body)| body.bytes());
-        let content = hash_bytes(body) ^ kind;
-        let changes = decode_member_changes(kind, body, draft);
+        let Entry { kind, term, index, data: body } = Entry::decode(data).ok()?;
+        let content = hash_bytes(&body) ^ kind;
+        let changes = decode_member_changes(kind, &body, draft);
         let kind = match (kind, body.is_empty()) {
             (0, true) => ImportedEntryKind::Noop,
             (0, false) => ImportedEntryKind::Data,

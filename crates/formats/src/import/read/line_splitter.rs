@@ -1,7 +1,7 @@
 //! Splits streamed text into lines, or JSON objects, for the readers of line-based formats.
 
 use super::FormatReader;
-use crate::import::input::{to_text, without_colours};
+use crate::import::input::without_colours;
 use crate::import::parsed_file_contents::{ImportLimit, ImportedFileFacts, SkipReason};
 use serde::de::IgnoredAny;
 
@@ -54,7 +54,7 @@ impl<R: LineBasedLogReader> LineSplitter<R> {
             return draft.count_skipped(SkipReason::Beyond(ImportLimit::LineLength));
         }
 
-        let text = to_text(line);
+        let text = String::from_utf8_lossy(line);
         // Files that were joined keep their byte-order marks.
         let text = without_colours(text.trim_start_matches('\u{feff}'));
         let number = self.breaks + 1;
