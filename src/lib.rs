@@ -44,9 +44,6 @@
 //! | `no-catalog` | leaves the messages out; supply them with [`i18n::add`] |
 //! | `external-catalog` | `page` and `no-catalog`: the page fetches its messages |
 
-#![forbid(unsafe_code)]
-#![warn(missing_docs)]
-
 #[cfg(not(feature = "no-catalog"))]
 mod chinese;
 

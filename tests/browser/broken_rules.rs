@@ -9,7 +9,7 @@ const INDEX: &str = include_str!("../../static/broken/index.json");
 
 #[wasm_bindgen_test]
 fn every_recording_of_a_broken_rule_shows_what_it_shows_natively() {
-    // Like all our WebAssembly, these tests are built without messages.
+    // `cargo xtask test` builds these tests without messages.
     wavetank::i18n::add(&ENGLISH.join("\n"));
     let now = index(&judge_all());
     for (now, golden) in now.lines().zip(INDEX.lines()) {

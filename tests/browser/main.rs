@@ -1,4 +1,4 @@
-//! Tests in a real headless browser; `cargo xtask test` runs them. Natively there are none.
+//! Tests in a real headless browser, which `cargo test --target wasm32-unknown-unknown` runs. Natively there are none.
 //!
 //! Each module tests one behaviour, with `wasm_bindgen_test` in place of `test`.
 #![cfg(target_arch = "wasm32")]
@@ -13,6 +13,8 @@ mod english_catalogue;
 mod golden_fault_runs;
 #[path = "../common/golden_links.rs"]
 mod golden_links;
+mod mounted_page;
+mod page;
 #[path = "../common/seeking.rs"]
 mod random_seeks;
 mod seeking;

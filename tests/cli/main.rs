@@ -1,5 +1,7 @@
 //! End-to-end tests of the command line, which run the compiled program.
 
+#![cfg(not(target_arch = "wasm32"))]
+
 mod atomic_writes;
 mod bad_input;
 mod broken_rules_doc;

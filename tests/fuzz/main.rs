@@ -4,6 +4,8 @@
 //! `WAVETANK_FUZZ=50000 cargo test --test fuzz` sets the number of inputs of each kind. `WAVETANK_LONG` tries
 //! a million lessons and a million submissions.
 
+#![cfg(not(target_arch = "wasm32"))]
+
 mod documents_and_links;
 #[path = "../common/folders.rs"]
 mod folders;

@@ -1,5 +1,7 @@
 //! Tests `wavetank test` on correct servers, on servers with a planted mistake, and on third-party libraries.
 
+#![cfg(not(target_arch = "wasm32"))]
+
 mod builtin_server;
 mod builtin_server_as_guest;
 mod debugging;

@@ -1,5 +1,7 @@
 //! Integration tests of the engine, in a folder for each crate.
 
+#![cfg(not(target_arch = "wasm32"))]
+
 #[path = "../common/mod.rs"]
 mod common;
 

@@ -1,5 +1,7 @@
 //! Tests that change the global message catalogue, and so need a process of their own.
 
+#![cfg(not(target_arch = "wasm32"))]
+
 #[path = "../common/mod.rs"]
 mod common;
 

@@ -1,25 +1,36 @@
 //! `cargo xtask bench`: runs the benchmarks. Each part runs even if an earlier one failed.
 
-use crate::options::TaskArguments;
 use crate::setup;
 use crate::subprocess::{NamedSubtask, TaskResult, cargo, command, run};
 use crate::{browser_setup, compare_builds, repo_files, trunk};
+use std::num::NonZeroU32;
 use std::path::{Path, PathBuf};
+
+#[derive(clap::Args)]
+pub struct BenchArguments {
+    /// Compare the page in dist/ with another build of it, in turn
+    #[arg(long, value_name = "DIR", group = "other")]
+    against: Option<String>,
+    /// Compare the simulator with that of another checkout, in turn
+    #[arg(long, value_name = "DIR", group = "other")]
+    builds: Option<String>,
+    /// How often to compare [default: 7 for pages, 9 for simulators]
+    #[arg(long, value_name = "N", requires = "other")]
+    rounds: Option<NonZeroU32>,
+    /// Run Lighthouse on a page, or with --against on two
+    #[arg(long, value_name = "DIR", num_args = 0..=1, default_missing_value = "dist")]
+    lighthouse: Option<String>,
+}
 
 /// Benchmarks the native simulator, the page in a browser, and other implementations. With `--against` or
 /// `--lighthouse`, it measures the already built page in dist/ instead.
-pub fn bench(options: &TaskArguments) -> TaskResult {
-    let against = options.value("--against");
-    if options.has("--lighthouse") {
-        return lighthouse(options.value("--lighthouse").unwrap_or("dist"), against);
-    }
-    if let Some(checkout) = options.value("--builds") {
-        return compare_builds::compare(checkout, rounds(options.value("--rounds").unwrap_or("9"))?);
-    }
-    match against {
-        Some(other) => compare_pages(other, rounds(options.value("--rounds").unwrap_or("7"))?),
-        None if options.has("--rounds") => Err("`--rounds` goes with `--against` or `--builds`.".into()),
-        None => all(),
+pub fn bench(arguments: &BenchArguments) -> TaskResult {
+    let rounds_or = |default| arguments.rounds.map_or(default, NonZeroU32::get);
+    match arguments {
+        BenchArguments { lighthouse: Some(page), against, .. } => lighthouse(page, against.as_deref()),
+        BenchArguments { builds: Some(checkout), .. } => compare_builds::compare(checkout, rounds_or(9)),
+        BenchArguments { against: Some(page), .. } => compare_pages(page, rounds_or(7)),
+        _ => all(),
     }
 }
 
@@ -65,11 +76,6 @@ fn compare_pages(other: &str, rounds: u32) -> TaskResult {
     run(measure.env("CHROME", browser_setup::ensure_chrome()?))
 }
 
-fn rounds(text: &str) -> TaskResult<u32> {
-    let rounds = text.parse().ok().filter(|rounds| *rounds > 0);
-    rounds.ok_or_else(|| format!("`{text}` is no number of rounds: give 7 or more, an odd one."))
-}
-
 /// Runs Lighthouse on one build of the page, or on two alternately.
 fn lighthouse(folder: &str, against: Option<&str>) -> TaskResult {
     let pages = [folder].into_iter().chain(against).map(page_in).collect::<TaskResult<Vec<_>>>()?;
@@ -99,10 +105,6 @@ mod tests {
 
     #[test]
     fn what_cannot_be_measured_is_reported_in_a_sentence() {
-        assert_eq!(rounds("9"), Ok(9));
-        for text in ["few", "0", "-1", ""] {
-            assert!(rounds(text).unwrap_err().contains("is no number of rounds"), "{text}");
-        }
         assert!(page_in("no/such/folder").unwrap_err().contains("no/such/folder: name a folder"));
     }
 }

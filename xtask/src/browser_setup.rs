@@ -1,8 +1,8 @@
-//! Finds or installs Chrome or Chromium with a matching chromedriver, and in CI other browsers too.
+//! Finds or installs the browsers that the tests run in, and their drivers.
 
-use crate::subprocess::{TaskResult, command, output, run, run_timed_step};
+use crate::subprocess::{TaskResult, command, output, run_timed_step};
+use crate::system_packages::{has_consent, install, is_ci, may_install};
 use std::env;
-use std::io::{BufRead, IsTerminal, empty, stdin};
 use std::path::{Path, PathBuf};
 
 /// Names under which a browser is found on PATH.
@@ -20,18 +20,71 @@ const WINDOWS_FOLDERS: [&str; 3] = ["ProgramFiles", "ProgramFiles(x86)", "LOCALA
 const WINDOWS_CHROMES: [&str; 2] =
     ["Google/Chrome/Application/chrome.exe", "Chromium/Application/chrome.exe"];
 
-/// The flag that allows installing system packages.
-pub const YES: &str = "--yes";
+/// conda-forge's Firefox, with the libraries and the font that a bare system doesn't have.
+const CONDA_FIREFOX: [&str; 2] = ["firefox=157", "geckodriver=0.37"];
 
-/// A browser and its driver, of the same major version.
+#[derive(Clone, Copy, Debug)]
+enum BrowserKind {
+    Chrome,
+    Firefox,
+}
+
+/// A browser, and a WebDriver program that can control it.
 #[derive(Clone, Debug)]
-pub struct ChromeInstallation {
-    pub chrome: PathBuf,
+pub struct DrivenBrowser {
+    kind: BrowserKind,
+    program: PathBuf,
     pub driver: PathBuf,
 }
 
-/// Finds a browser with its driver; as root on Debian or Ubuntu it may install them.
-pub fn set_up() -> TaskResult<ChromeInstallation> {
+impl DrivenBrowser {
+    /// The environment variable in which wasm-bindgen's test runner looks for this driver.
+    pub fn driver_variable(&self) -> &'static str {
+        match self.kind {
+            BrowserKind::Chrome => "CHROMEDRIVER",
+            BrowserKind::Firefox => "GECKODRIVER",
+        }
+    }
+
+    /// Returns the JSON that tells the driver which browser to open, and how.
+    pub fn format_capabilities(&self) -> String {
+        let (options, arguments): (_, &[&str]) = match self.kind {
+            BrowserKind::Chrome => {
+                ("goog:chromeOptions", &["disable-gpu", "no-first-run", "disable-background-networking"])
+            }
+            BrowserKind::Firefox => ("moz:firefoxOptions", &[]),
+        };
+        // For paths, Rust's `{:?}` quoting is valid JSON.
+        format!(r#"{{ "{options}": {{ "binary": {:?}, "args": {arguments:?} }} }}"#, self.program)
+    }
+}
+
+/// Finds Chrome or Firefox with its driver, or else installs one. It asks no question and doesn't need root.
+pub fn find_any() -> TaskResult<DrivenBrowser> {
+    // The other phases need Chromium anyway.
+    if has_consent() && may_install() {
+        return find_chrome();
+    }
+    let (chromes, drivers) = (installed_browsers(), installed_drivers());
+    if let Some(browser) = find_matching_pair(&chromes, &drivers).or_else(|| find_firefox(Path::new(""))) {
+        return Ok(browser);
+    }
+
+    let installed =
+        crate::setup::ensure_conda_packages(&CONDA_FIREFOX).inspect_err(|why| println!("xtask: {why}"));
+    let firefox = installed.ok().and_then(|folder| find_firefox(&folder.join("bin")));
+    firefox.ok_or_else(|| missing_driver_advice(&chromes, &drivers, env::consts::OS))
+}
+
+/// Finds a Firefox and a geckodriver that both start, in a folder or, if that is empty, on the PATH.
+fn find_firefox(folder: &Path) -> Option<DrivenBrowser> {
+    let (program, _) = probe_version(folder.join("firefox"))?;
+    let (driver, _) = probe_version(folder.join("geckodriver"))?;
+    Some(DrivenBrowser { kind: BrowserKind::Firefox, program, driver })
+}
+
+/// Finds Chrome or Chromium with its driver; as root on Debian or Ubuntu it may install them.
+pub fn find_chrome() -> TaskResult<DrivenBrowser> {
     if let Some(browser) = find_matching_pair(&installed_browsers(), &installed_drivers()) {
         return Ok(browser);
     }
@@ -49,7 +102,7 @@ pub fn set_up() -> TaskResult<ChromeInstallation> {
 pub fn ensure_chrome() -> TaskResult<PathBuf> {
     match installed_browsers().into_iter().next() {
         Some((path, _)) => Ok(path),
-        None => set_up().map(|browser| browser.chrome),
+        None => find_chrome().map(|browser| browser.program),
     }
 }
 
@@ -94,13 +147,10 @@ fn missing_packages(there: impl Fn(&str) -> bool) -> Vec<&'static str> {
 type VersionedProgram = (PathBuf, u32);
 
 /// Returns the first browser and driver that have the same major version.
-fn find_matching_pair(
-    chromes: &[VersionedProgram],
-    drivers: &[VersionedProgram],
-) -> Option<ChromeInstallation> {
+fn find_matching_pair(chromes: &[VersionedProgram], drivers: &[VersionedProgram]) -> Option<DrivenBrowser> {
     chromes.iter().find_map(|(chrome, version)| {
         let (driver, _) = drivers.iter().find(|(_, other)| other == version)?;
-        Some(ChromeInstallation { chrome: chrome.clone(), driver: driver.clone() })
+        Some(DrivenBrowser { kind: BrowserKind::Chrome, program: chrome.clone(), driver: driver.clone() })
     })
 }
 
@@ -168,45 +218,6 @@ fn parse_major_version(text: &str) -> Option<u32> {
     text.split_whitespace().find_map(|word| word.split_once('.')?.0.parse().ok())
 }
 
-/// Whether system packages can be installed, which needs root and apt-get.
-pub fn may_install() -> bool {
-    output(command("id").arg("-u")).is_some_and(|user| user == "0")
-        && crate::setup::on_path(Path::new("apt-get")).is_some()
-}
-
-fn is_ci() -> bool {
-    env::var("CI").as_deref() == Ok("true")
-}
-
-/// Asks before system packages are installed. Only a yes allows it.
-fn confirm_install(packages: &[&str], mut answers: impl BufRead) -> TaskResult {
-    let command = format!("apt-get install {}", packages.join(" "));
-    println!("xtask: may I run `{command}`? [y/N]");
-    let mut answer = String::new();
-    answers.read_line(&mut answer).map_err(|error| format!("the answer cannot be read: {error}."))?;
-    match answer.trim().to_lowercase().as_str() {
-        "y" | "yes" => Ok(()),
-        _ => Err(format!("nothing was installed: run `{command}`, or try again with `{YES}`.")),
-    }
-}
-
-/// Installs packages of the distribution. Outside CI, and without `--yes`, it asks first.
-pub fn install(packages: &[&str]) -> TaskResult {
-    if !is_ci() && !env::args().any(|word| word == YES) {
-        // Without a terminal, treat the answer as no: reading standard input might block forever.
-        if stdin().is_terminal() {
-            confirm_install(packages, stdin().lock())?
-        } else {
-            confirm_install(packages, empty())?
-        }
-    }
-    let _lock = crate::tool_cache::lock("apt")?;
-    let apt =
-        |arguments: &[&str]| run(command("apt-get").args(arguments).env("DEBIAN_FRONTEND", "noninteractive"));
-    apt(&["update", "-qq"])?;
-    apt(&[&["install", "-y", "-qq", "--no-install-recommends"], packages].concat())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -233,7 +244,7 @@ mod tests {
         let chromes = [program("chromium", 155), program("google-chrome", 156)];
         let drivers = [program("chromedriver", 156)];
         let browser = find_matching_pair(&chromes, &drivers).unwrap();
-        assert_eq!(browser.chrome, Path::new("google-chrome"));
+        assert_eq!(browser.program, Path::new("google-chrome"));
         assert!(find_matching_pair(&chromes[..1], &drivers).is_none());
         let advice = missing_driver_advice(&chromes[..1], &drivers, "linux");
         assert!(
@@ -256,18 +267,6 @@ mod tests {
         std::fs::write(&chrome, "").unwrap();
         assert_eq!(version_from_folder(&chrome), Some((chrome, 140)));
         std::fs::remove_dir_all(folder).unwrap();
-    }
-
-    #[test]
-    fn only_a_yes_allows_an_installation() {
-        assert_eq!(confirm_install(&["chromium"], &b"Y\n"[..]), Ok(()));
-        for answer in ["", "\n", "no\n"] {
-            assert!(
-                confirm_install(&["chromium"], answer.as_bytes())
-                    .unwrap_err()
-                    .contains("run `apt-get install chromium`")
-            );
-        }
     }
 
     #[test]

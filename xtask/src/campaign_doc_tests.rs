@@ -2,9 +2,9 @@
 //! locally, and must give the same totals as one run over the same seeds. Those for Kubernetes and GitHub
 //! Actions are only validated.
 
-use crate::browser_setup::may_install;
 use crate::subprocess::{TaskResult, cargo, command, output, run, run_timed_step};
-use crate::{browser_setup, repo_files, setup};
+use crate::system_packages::{self, may_install};
+use crate::{repo_files, setup};
 use std::env;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -79,7 +79,7 @@ fn run_campaign(name: &str, example: &str) -> TaskResult {
     }
     if !missing.is_empty() {
         let what = format!("installing {} from the distribution", missing.join(", "));
-        run_timed_step(&what, "1 minute", || browser_setup::install(&missing))?;
+        run_timed_step(&what, "1 minute", || system_packages::install(&missing))?;
     }
     run(cargo().args(["build", "--release", "--features", "cli", "--bin", "wavetank"]))?;
     let folder = create_work_folder(name)?;

@@ -2,6 +2,8 @@
 //!
 //! Every command first installs the tools that it lacks. An error is one sentence that says what to do.
 
+#![cfg(not(target_arch = "wasm32"))]
+
 mod bench;
 mod bindgen_shim;
 mod browser_setup;
@@ -18,7 +20,6 @@ mod local_path_lint;
 mod manual;
 mod message_catalogue;
 mod npm;
-mod options;
 mod python_kit;
 mod repo_files;
 mod rust_tokenizer;
@@ -26,6 +27,7 @@ mod screenshots;
 mod setup;
 mod static_checks;
 mod subprocess;
+mod system_packages;
 mod testing;
 mod tool_cache;
 mod translation_check;
@@ -35,41 +37,88 @@ mod view_separation;
 mod wasm_build_tools;
 mod wasm_tool_versions;
 
-use options::TaskArguments;
+use clap::{Parser, Subcommand};
+use std::num::NonZeroU16;
 use std::process::ExitCode;
 use subprocess::TaskResult;
 
-const USAGE: &str = "\
-Usage: cargo xtask <command>
+/// Builds, checks and tests Wavetank. Each command installs the tools that it needs.
+#[derive(Parser)]
+#[command(bin_name = "cargo xtask")]
+struct Arguments {
+    #[command(subcommand)]
+    task: Task,
+    /// Install system packages without asking
+    #[arg(long, global = true)]
+    yes: bool,
+}
 
-  serve [--open] [--port N] [--release]   build the page and serve it on http://127.0.0.1:8080
-  test [FILTER]                           the quick tier: native and wasm
-       [--full | --long]                  all that CI runs; also more seeds and outside programs
-       [--only PHASE,…] [--shard K/N]     some phases, of any tier; a part of the page's test files
-  check [--only WHAT]                     formatting, lints, types, layers, words, links, versions
-        [--long]                          also rustdoc, and Clippy on peers/
-  kit                                     join the modules of the Python kit into wavetank.py
-  pars                                    the fewest moves of every challenge, by search, into its lesson
-  words LANGUAGE                          what a language lacks, to be translated (docs/languages.md)
-  words --unsaid FILE                     the messages that no test wrote (static/README.md)
-  dist [--public-url URL]                 the optimised page in dist/, with its sizes
-  scripts                                 styles, scripts, messages and the manual: Trunk's hook
-  manual [--out SITE]                     only the manual, into a built site; by default target/site
-  weigh                                   the sizes of the files in dist/
-  npm [--out DIR]                         the npm package, with the optimised page in it
-  bench                                   measurements: native, in the browser, against peers
-  bench --against DIR [--rounds N]        the page in dist/ beside another build of it, in turn
-  bench --builds DIR [--rounds N]         the simulator beside that of another checkout, in turn
-  bench --lighthouse [DIR]                Lighthouse on a page; with --against on two, in turn
-  shots                                   screenshots of the page in shots/
-
-Each command sets up what it needs and is missing. It asks before it installs a system package, unless you add --yes.";
+#[derive(Subcommand)]
+enum Task {
+    /// Build the page, and serve it on http://127.0.0.1:8080
+    Serve {
+        /// Open the page in a browser
+        #[arg(long)]
+        open: bool,
+        #[arg(long, default_value = "8080")]
+        port: NonZeroU16,
+        /// Serve the optimised build
+        #[arg(long)]
+        release: bool,
+    },
+    /// Run the tests, by default the quick tier
+    Test(testing::TestArguments),
+    /// Check formatting, lints, types, layers, messages, links and versions
+    Check {
+        /// Run only this check
+        #[arg(long, value_name = "NAME")]
+        only: Option<String>,
+        /// Also run rustdoc, and Clippy on peers/
+        #[arg(long)]
+        long: bool,
+    },
+    /// Join the modules of the Python kit into wavetank.py
+    Kit,
+    /// Search for the fewest moves of every challenge, and write them into its lesson
+    Pars,
+    /// List the messages that a language doesn't have yet (docs/languages.md)
+    Words {
+        #[arg(required_unless_present = "unsaid")]
+        language: Option<String>,
+        /// List the messages that no test wrote into this file instead (static/README.md)
+        #[arg(long, value_name = "FILE", conflicts_with = "language")]
+        unsaid: Option<String>,
+    },
+    /// Build the optimised page in dist/, and print its sizes
+    Dist {
+        #[arg(long, value_name = "URL")]
+        public_url: Option<String>,
+    },
+    /// Bundle styles, scripts, messages and the manual, as Trunk's hook does
+    Scripts,
+    /// Rebuild only the manual of a built site
+    Manual {
+        #[arg(long, value_name = "SITE", default_value = "target/site")]
+        out: String,
+    },
+    /// Print the sizes of the files in dist/
+    Weigh,
+    /// Build the npm package, with the optimised page in it
+    Npm {
+        /// Copy the package to this folder
+        #[arg(long, value_name = "DIR")]
+        out: Option<String>,
+    },
+    /// Measure the simulator natively, in the browser and beside its peers
+    Bench(bench::BenchArguments),
+    /// Take screenshots of the page in shots/
+    Shots,
+}
 
 fn main() -> ExitCode {
-    let arguments: Vec<String> = std::env::args().skip(1).filter(|word| word != browser_setup::YES).collect();
     let result = match bindgen_shim::real_program() {
-        Some(real) => bindgen_shim::run_if_changed(&real, &arguments),
-        None => dispatch(&arguments),
+        Some(real) => bindgen_shim::run_if_changed(&real, &Vec::from_iter(std::env::args().skip(1))),
+        None => dispatch(Arguments::parse()),
     };
     match result {
         Ok(()) => ExitCode::SUCCESS,
@@ -82,38 +131,42 @@ fn main() -> ExitCode {
     }
 }
 
-/// Hands the rest of the command line to the command that it names.
-fn dispatch(arguments: &[String]) -> TaskResult {
-    let Some((command, rest)) = arguments.split_first() else {
-        println!("{USAGE}");
-        return Err("name one of the commands above.".into());
-    };
-    match command.as_str() {
-        "serve" => trunk::serve(&TaskArguments::parse(rest, &["--open", "--release"], &["--port"])?),
-        "test" => testing::test(rest),
-        "check" => TaskArguments::parse(rest, &["--long"], &["--only"])
-            .and_then(|options| static_checks::check(&options)),
-        "kit" => TaskArguments::parse(rest, &[], &[]).and_then(|_| python_kit::write()),
-        "pars" => TaskArguments::parse(rest, &[], &[]).and_then(|_| fewest_moves::update_lessons()),
-        "words" => match rest {
-            [flag, file] if flag == "--unsaid" => translation_check::print_untested(file),
-            [code] => translation_check::print_untranslated(code),
-            _ => Err("name a language, such as `zh`.".into()),
-        },
-        "dist" => trunk::dist(&TaskArguments::parse(rest, &[], &["--public-url"])?),
-        "npm" => npm::npm(&TaskArguments::parse(rest, &[], &["--out"])?),
-        "bench" => {
-            let values = ["--against", "--builds", "--rounds", "--lighthouse"];
-            bench::bench(&TaskArguments::parse(rest, &["--lighthouse"], &values)?)
-        }
-        "scripts" => TaskArguments::parse(rest, &[], &[]).and_then(|_| trunk::prepare_assets()),
-        "manual" => manual::rebuild(&TaskArguments::parse(rest, &[], &["--out"])?),
-        "weigh" => TaskArguments::parse(rest, &[], &[]).and_then(|_| trunk::print_sizes()),
-        "shots" => TaskArguments::parse(rest, &[], &[]).and_then(|_| screenshots::take_screenshots()),
-        "help" | "--help" | "-h" => {
-            println!("{USAGE}");
-            Ok(())
-        }
-        other => Err(format!("there is no command `{other}`; `cargo xtask help` lists them.")),
+fn dispatch(arguments: Arguments) -> TaskResult {
+    if arguments.yes {
+        system_packages::allow_without_asking();
+    }
+    match arguments.task {
+        Task::Serve { open, port, release } => trunk::serve(port.get(), release, open),
+        Task::Test(arguments) => testing::test(&arguments),
+        Task::Check { only, long } => static_checks::check(only.as_deref(), long),
+        Task::Kit => python_kit::write(),
+        Task::Pars => fewest_moves::update_lessons(),
+        Task::Words { unsaid: Some(file), .. } => translation_check::print_untested(&file),
+        Task::Words { language, .. } => translation_check::print_untranslated(&language.unwrap_or_default()),
+        Task::Dist { public_url } => trunk::dist(public_url.as_deref()),
+        Task::Scripts => trunk::prepare_assets(),
+        Task::Manual { out } => manual::rebuild(&out),
+        Task::Weigh => trunk::print_sizes(),
+        Task::Npm { out } => npm::npm(out.as_deref()),
+        Task::Bench(arguments) => bench::bench(&arguments),
+        Task::Shots => screenshots::take_screenshots(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn is_accepted(line: &str) -> bool {
+        Arguments::try_parse_from(["xtask"].into_iter().chain(line.split(' '))).is_ok()
+    }
+
+    #[test]
+    fn options_are_checked_before_anything_is_built() {
+        let right =
+            ["test votes --long --only slow,page --yes", "bench --lighthouse --against old", "words zh"];
+        let wrong = ["serve --port 0", "bench --rounds 3", "bench --builds old --rounds 0", "words"];
+        assert_eq!(right.map(is_accepted), [true; 3]);
+        assert_eq!(wrong.map(is_accepted), [false; 4]);
     }
 }

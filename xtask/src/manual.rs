@@ -1,13 +1,11 @@
 //! Builds the manual in docs/.
 
-use crate::options::TaskArguments;
 use crate::subprocess::{TaskResult, command, run};
 use crate::wasm_build_tools::BuildTool;
 use crate::{repo_files, setup};
 
 /// `cargo xtask manual`: replaces the manual of a built site.
-pub fn rebuild(options: &TaskArguments) -> TaskResult {
-    let site = options.value("--out").unwrap_or("target/site");
+pub fn rebuild(site: &str) -> TaskResult {
     if !is_site(site) {
         return Err(format!("{site} is no built site: name one, as in `--out dist`."));
     }

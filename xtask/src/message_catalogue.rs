@@ -2,6 +2,10 @@
 
 use crate::repo_files;
 use crate::subprocess::TaskResult;
+use fluent_syntax::ast::InlineExpression::{MessageReference, TermReference, VariableReference};
+use fluent_syntax::ast::{Entry, Expression, Pattern, PatternElement};
+use fluent_syntax::parser::parse_runtime;
+use std::collections::BTreeSet;
 
 /// The language that all others are translations of.
 pub const ENGLISH: &str = "en";
@@ -17,42 +21,90 @@ pub fn languages() -> TaskResult<Vec<String>> {
     Ok(codes)
 }
 
-/// Returns the source text of each message of a language, without comments.
-pub fn read_language(code: &str) -> TaskResult<Vec<String>> {
+/// Returns a language's files as one text, without the comments, which nobody should have to download.
+pub fn read_language(code: &str) -> TaskResult<String> {
     let folder = repo_files::root().join(FOLDER).join(code);
     if !folder.is_dir() {
         return Err(format!(
             "there is no folder {FOLDER}/{code}; docs/languages.md says how a language is added."
         ));
     }
-    let files = repo_files::files_in(&folder, ".ftl").into_iter().map(repo_files::read);
-    Ok(split_messages(&files.collect::<TaskResult<Vec<String>>>()?.join("\n")))
+    let mut text = String::new();
+    for path in repo_files::files_in(&folder, ".ftl") {
+        let file = repo_files::read(path)?;
+        let lines = file.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
+        text.extend(lines.flat_map(|line| [line.trim_end(), "\n"]));
+    }
+    Ok(text)
 }
 
-/// Splits a Fluent file into its messages and terms, each of which begins in the first column.
-pub fn split_messages(file: &str) -> Vec<String> {
-    let mut found: Vec<String> = Vec::new();
-    for line in file.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
-        if line.starts_with(|first: char| first.is_ascii_alphabetic() || first == '-') {
-            found.push(String::new());
-        }
-        if let Some(message) = found.last_mut() {
-            message.push_str(line.trim_end());
-            message.push('\n');
+/// A message or a term, and what its text refers to.
+pub struct CatalogueMessage<'a> {
+    /// A term's name begins with a hyphen.
+    pub name: String,
+    pub entry: Entry<&'a str>,
+    /// The arguments that appear in the text.
+    pub shown: BTreeSet<String>,
+    /// The arguments that select a variant.
+    pub selectors: BTreeSet<String>,
+    /// The names of other messages and terms.
+    pub references: BTreeSet<String>,
+}
+
+/// Returns the messages and terms of a Fluent file, without those that have syntax errors.
+pub fn parse(file: &str) -> Vec<CatalogueMessage<'_>> {
+    let resource = parse_runtime(file).unwrap_or_else(|(rest, _errors)| rest);
+    resource.body.into_iter().filter_map(CatalogueMessage::of).collect()
+}
+
+/// Returns the line and the description of each syntax error.
+pub fn list_syntax_errors(file: &str) -> Vec<(usize, String)> {
+    let errors = parse_runtime(file).err().map(|(_, errors)| errors).unwrap_or_default();
+    let line = |at: usize| 1 + file.bytes().take(at).filter(|byte| *byte == b'\n').count();
+    errors.into_iter().map(|error| (line(error.pos.start), error.to_string())).collect()
+}
+
+impl<'a> CatalogueMessage<'a> {
+    fn of(entry: Entry<&'a str>) -> Option<Self> {
+        let (name, pattern) = match &entry {
+            Entry::Message(message) => (message.id.name.to_string(), message.value.clone()?),
+            Entry::Term(term) => (format!("-{}", term.id.name), term.value.clone()),
+            _ => return None,
+        };
+        let [shown, selectors, references] = Default::default();
+        let mut message = CatalogueMessage { name, entry, shown, selectors, references };
+        message.collect_names(&pattern);
+        Some(message)
+    }
+
+    fn collect_names(&mut self, pattern: &Pattern<&str>) {
+        for element in &pattern.elements {
+            let PatternElement::Placeable { expression } = element else { continue };
+            match expression {
+                Expression::Inline(VariableReference { id }) => self.shown.extend([id.name.into()]),
+                Expression::Inline(MessageReference { id, .. }) => self.references.extend([id.name.into()]),
+                Expression::Inline(TermReference { id, .. }) => {
+                    self.references.extend([format!("-{}", id.name)])
+                }
+                Expression::Inline(_) => {}
+                Expression::Select { selector, variants } => {
+                    if let VariableReference { id } = selector {
+                        self.selectors.insert(id.name.into());
+                    }
+                    variants.iter().for_each(|variant| self.collect_names(&variant.value));
+                }
+            }
         }
     }
-    found
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    const FILE: &str = "# Remark\n\nrole-name = { $role ->\n    [leader] leader\n   *[other] follower\n}\n## Group\nvote = Vote\nnever = No\n";
-
     #[test]
-    fn messages_keep_their_variants_and_lose_remarks() {
-        let role = "role-name = { $role ->\n    [leader] leader\n   *[other] follower\n}\n";
-        assert_eq!(split_messages(FILE), [role, "vote = Vote\n", "never = No\n"]);
+    fn a_syntax_error_is_reported_with_its_line() {
+        let errors = list_syntax_errors("vote = Vote\n\nbroken = { $ }\nnever = No\n");
+        assert_eq!(Vec::from_iter(errors.iter().map(|(line, _)| *line)), [3]);
     }
 }

@@ -1,6 +1,5 @@
 //! `cargo xtask npm`: the npm package with the library, the page and the program that serves it, in target/npm/wavetank.
 
-use crate::options::TaskArguments;
 use crate::repo_files::{self, copy};
 use crate::setup::{self, WASM};
 use crate::subprocess::{TaskResult, cargo, command, run, run_timed_step};
@@ -26,9 +25,9 @@ const COPIED: [(&str, &str); 5] = [
 pub const SELECTION: [&str; 4] = ["--package", "wavetank", "--features", "npm,no-catalog"];
 
 /// Builds the page and the package. `--out` names a folder that gets a copy.
-pub fn npm(options: &TaskArguments) -> TaskResult {
+pub fn npm(out: Option<&str>) -> TaskResult {
     let mut package = build(&trunk::build_release(None)?)?;
-    if let Some(out) = options.value("--out").map(|out| repo_files::root().join(out)) {
+    if let Some(out) = out.map(|out| repo_files::root().join(out)) {
         copy(&package, &out)?;
         package = out;
     }
@@ -47,6 +46,7 @@ pub fn folder() -> PathBuf {
 /// Builds the package around a built page, and returns its folder.
 pub fn build(page: &Path) -> TaskResult<PathBuf> {
     setup::wasm_target()?;
+    setup::node_modules(".")?;
     let folder = folder();
     run_timed_step("building the package for JavaScript into target/npm", "2 minutes", || {
         // Remove the files of earlier builds, which would otherwise be published too.
@@ -61,7 +61,8 @@ pub fn build(page: &Path) -> TaskResult<PathBuf> {
         }
         repo_files::write(&folder.join("README.md"), &rebase_links(&repo_files::read("docs/npm.md")?))?;
         copy(page, &folder.join("page"))?;
-        COPIED.iter().try_for_each(|(from, to)| copy(&repo_files::root().join(from), &folder.join(to)))
+        COPIED.iter().try_for_each(|(from, to)| copy(&repo_files::root().join(from), &folder.join(to)))?;
+        run(command("node").arg("tools/package.mjs").arg(&folder))
     })?;
     Ok(folder)
 }
@@ -85,7 +86,7 @@ fn build_wasm_module(folder: &Path) -> TaskResult {
 
 /// The English messages as a script, which any bundler follows.
 fn format_words_module() -> TaskResult<String> {
-    let words = message_catalogue::read_language(message_catalogue::ENGLISH)?.concat();
+    let words = message_catalogue::read_language(message_catalogue::ENGLISH)?;
     let escaped = words.replace('\\', "\\\\").replace('`', "\\`").replace("${", "\\${");
     Ok(format!("export default `{escaped}`;\n"))
 }

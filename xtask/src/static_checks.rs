@@ -1,6 +1,5 @@
 //! `cargo xtask check`: formatting, lints and the project's own static checks.
 
-use crate::options::TaskArguments;
 use crate::subprocess::{NamedSubtask, TaskResult, cargo, command, format_duration, npm, output, run};
 use crate::{
     doc_links, import_cycles, layer_check, local_path_lint, python_kit, repo_files, setup, translation_check,
@@ -13,8 +12,7 @@ use std::time::Instant;
 const LONG_CHECKS: [&str; 2] = ["clippy, peers", "docs"];
 
 /// Runs the checks, or the one called `--only`, then says which failed.
-pub fn check(options: &TaskArguments) -> TaskResult {
-    let only = options.value("--only");
+pub fn check(only: Option<&str>, is_long: bool) -> TaskResult {
     if only.is_none() {
         setup::ensure_rustup_components()?;
         setup::wasm_target()?;
@@ -47,7 +45,7 @@ pub fn check(options: &TaskArguments) -> TaskResult {
     let mut failed = Vec::new();
     let is_wanted = |name: &str| match only {
         Some(only) => only == name,
-        None => options.has("--long") || !LONG_CHECKS.contains(&name),
+        None => is_long || !LONG_CHECKS.contains(&name),
     };
     for (name, check) in checks.into_iter().filter(|(name, _)| is_wanted(name)) {
         println!("xtask: checking {name} …");
@@ -93,7 +91,7 @@ fn fmt() -> TaskResult {
 }
 
 fn python_lint() -> TaskResult {
-    let ruff = setup::from_pypi("ruff", "0.17.8")?;
+    let ruff = setup::from_pypi("ruff", "0.17.9")?;
     let options = ["--quiet", "--no-cache", "--config", "tools/lint/ruff.toml"];
     let folders = ["crates/guest/kits", "static/write", "tests/guest"];
     run(command(&ruff).arg("check").args(options).args(folders))?;
@@ -136,14 +134,12 @@ fn clippy_native() -> TaskResult {
     run(clippy.args(["--", "-D", "warnings"]))
 }
 
-/// Runs clippy on the code that is built for WebAssembly: the page, the npm package and the browser tests.
+/// Runs clippy on the code that is built for WebAssembly: the page, the npm package, and all that
+/// `cargo test --target wasm32-unknown-unknown` compiles.
 fn clippy_wasm() -> TaskResult {
     let mut clippy = cargo();
-    clippy.args(["clippy", "--features", "page,npm"]).args(setup::FOR_WASM);
-    run(clippy.args([
-        "--lib", "--bin", "page", "--bin", "jobs", "--bin", "judge", "--bin", "trials", "--test", "browser",
-        "--", "-D", "warnings",
-    ]))
+    clippy.args(["clippy", "--all-targets", "--features", "page,npm", "--target", setup::WASM]);
+    run(clippy.args(["--", "-D", "warnings"]))
 }
 
 /// Runs clippy on the workspaces in `peers`. With one folder and one profile, they share their dependencies.

@@ -7,8 +7,8 @@ mod javascript_tests;
 mod page;
 mod rust;
 mod slowest;
+mod wasm;
 
-use crate::options::TaskArguments;
 use crate::subprocess::{TaskResult, format_duration};
 use crate::{repo_files, trunk};
 use counts::TestCounts;
@@ -18,6 +18,34 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::sync::OnceLock;
 use std::time::Instant;
+
+#[derive(clap::Args)]
+pub struct TestArguments {
+    /// Run only the tests with this in their name
+    filter: Option<String>,
+    /// Run all that CI runs
+    #[arg(long)]
+    full: bool,
+    /// Also try more seeds and outside programs
+    #[arg(long)]
+    long: bool,
+    /// Run only these phases, of any tier
+    #[arg(long, value_name = "PHASE,…")]
+    only: Option<String>,
+    /// Run only this part of the page's test files
+    #[arg(long, value_name = "K/N", default_value = "1/1", value_parser = shard)]
+    shard: (usize, usize),
+}
+
+impl TestArguments {
+    fn tier(&self) -> TestTier {
+        match (self.long, self.full) {
+            (true, _) => TestTier::Long,
+            (false, true) => TestTier::Full,
+            (false, false) => TestTier::Quick,
+        }
+    }
+}
 
 /// How thorough a test run is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -70,52 +98,39 @@ fn find_prebuilt(variable: &str) -> Option<TaskResult<PathBuf>> {
 /// A phase of testing: its name, the first tier that includes it, and the function that runs it.
 type TestPhase = (&'static str, TestTier, fn(TestSelection) -> TaskResult<TestCounts>);
 
-const PHASES: [TestPhase; 8] = [
+const PHASES: [TestPhase; 9] = [
     ("native", TestTier::Quick, rust::native),
-    ("wasm", TestTier::Quick, rust::wasm),
+    ("wasm", TestTier::Quick, wasm::test),
     ("slow", TestTier::Full, rust::slow),
     ("package", TestTier::Full, javascript_tests::test_npm_package),
     ("page", TestTier::Full, page::all),
     ("journeys", TestTier::Long, page::journeys),
     ("trunk", TestTier::Long, page::trunk),
+    ("wasm-commands", TestTier::Long, wasm::test_usual_commands),
     ("peers", TestTier::Long, rust::peers),
 ];
 
 /// Runs every phase, even if one before it failed, and ends with the line `N passed, N failed, N skipped`.
-pub fn test(arguments: &[String]) -> TaskResult {
-    let options = TaskArguments::parse_with_word(arguments, &["--full", "--long"], &["--only", "--shard"])?;
+pub fn test(arguments: &TestArguments) -> TaskResult {
     let mut total = TestCounts::default();
     let site = OnceLock::new();
     let times = TestFileDurations::default();
-    let selection = selection(&options, &site, &times)?;
-    for (name, _, run) in select_phases(selection.tier, options.value("--only"))? {
+    let selection = TestSelection {
+        tier: arguments.tier(),
+        filter: arguments.filter.as_deref(),
+        shard: arguments.shard,
+        site: &site,
+        times: &times,
+    };
+    for (name, _, run) in select_phases(selection.tier, arguments.only.as_deref())? {
         total += run_timed_phase(name, &times, || run(selection));
     }
-    if total.passed + total.failed == 0 {
+    if total == TestCounts::default() {
         return Err("no test was run: check the filter.".into());
     }
     println!("\n{total}");
     // The error is empty, so that the counts remain the last line of output.
     if total.failed == 0 { Ok(()) } else { Err(String::new()) }
-}
-
-fn selection<'a>(
-    options: &'a TaskArguments,
-    site: &'a OnceLock<TaskResult<PathBuf>>,
-    times: &'a TestFileDurations,
-) -> TaskResult<TestSelection<'a>> {
-    let tier = match (options.has("--long"), options.has("--full")) {
-        (true, _) => TestTier::Long,
-        (false, true) => TestTier::Full,
-        (false, false) => TestTier::Quick,
-    };
-    Ok(TestSelection {
-        tier,
-        site,
-        times,
-        filter: options.word(),
-        shard: shard(options.value("--shard").unwrap_or("1/1"))?,
-    })
 }
 
 fn shard(text: &str) -> TaskResult<(usize, usize)> {

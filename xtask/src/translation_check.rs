@@ -2,10 +2,12 @@
 //! its arguments, and every message must be used. Each translation must have the same messages and arguments
 //! as English.
 
-use crate::message_catalogue::{self, ENGLISH};
+use crate::message_catalogue::{self, CatalogueMessage, ENGLISH};
 use crate::repo_files;
 use crate::rust_tokenizer::{RustToken, RustTokenKind, tokens};
 use crate::subprocess::TaskResult;
+use fluent_syntax::ast::Resource;
+use fluent_syntax::serializer::serialize;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The folder of the catalogues, with a subfolder for each language.
@@ -25,16 +27,16 @@ pub fn check() -> TaskResult {
 
     let mut english = read_language(ENGLISH, &mut faults)?;
     // A term, such as `-commitIndex`, is used by messages and not by the code.
-    let referenced = names_in(&message_catalogue::read_language(ENGLISH)?.concat(), None, |_| true);
+    let text = message_catalogue::read_language(ENGLISH)?;
+    let referenced =
+        BTreeSet::from_iter(message_catalogue::parse(&text).into_iter().flat_map(|it| it.references));
     english.retain(|name, _| !(name.starts_with('-') && referenced.contains(name)));
     faults.extend(differences(&say_calls, &english));
     for code in message_catalogue::languages()? {
         if code != ENGLISH {
             read_language(&code, &mut faults)?;
-            let (english, other) = (
-                message_catalogue::read_language(ENGLISH)?.concat(),
-                message_catalogue::read_language(&code)?.concat(),
-            );
+            let (english, other) =
+                (message_catalogue::read_language(ENGLISH)?, message_catalogue::read_language(&code)?);
             faults.extend(
                 translation_mismatches(&english, &other)
                     .iter()
@@ -53,20 +55,19 @@ pub fn check() -> TaskResult {
 /// its other differences from English.
 pub fn print_untranslated(code: &str) -> TaskResult {
     let (english, other) =
-        (message_catalogue::read_language(ENGLISH)?, message_catalogue::read_language(code)?.concat());
+        (message_catalogue::read_language(ENGLISH)?, message_catalogue::read_language(code)?);
     let known = message_arguments(&other);
     for path in repo_files::files_in(&repo_files::root().join(FOLDER).join(ENGLISH), ".ftl") {
-        let all = message_catalogue::split_messages(&repo_files::read(&path)?);
-        let lacking: Vec<&String> =
-            all.iter().filter(|message| !known.contains_key(name_of(message))).collect();
+        let text = repo_files::read(&path)?;
+        let all = message_catalogue::parse(&text).into_iter();
+        let lacking = Vec::from_iter(all.filter(|it| !known.contains_key(&it.name)).map(|it| it.entry));
         if !lacking.is_empty() {
             let file = path.file_name().unwrap_or_default().to_string_lossy();
             println!("# {FOLDER}/{code}/{file}\n");
-            lacking.into_iter().for_each(|message| print!("{message}"));
-            println!();
+            println!("{}", serialize(&Resource { body: lacking }));
         }
     }
-    let faults = translation_mismatches(&english.concat(), &other);
+    let faults = translation_mismatches(&english, &other);
     faults.iter().for_each(|fault| eprintln!("{fault}"));
     match faults.len() {
         0 => Ok(()),
@@ -76,7 +77,7 @@ pub fn print_untranslated(code: &str) -> TaskResult {
 
 /// `cargo xtask words --unsaid FILE`: lists the messages that no test wrote in a run with `WAVETANK_SAID=FILE`.
 pub fn print_untested(file: &str) -> TaskResult {
-    let all = message_arguments(&message_catalogue::read_language(ENGLISH)?.concat());
+    let all = message_arguments(&message_catalogue::read_language(ENGLISH)?);
     let unsaid = not_in(&repo_files::read(file)?, &all);
     unsaid.iter().for_each(|name| println!("{name}"));
     println!("xtask: the tests wrote {} of {} messages.", all.len() - unsaid.len(), all.len());
@@ -113,16 +114,14 @@ fn translation_mismatches(english: &str, other: &str) -> Vec<String> {
     faults
 }
 
-/// The name of a message.
-fn name_of(message: &str) -> &str {
-    message.split('=').next().unwrap_or_default().trim()
-}
-
-/// Reads all messages of a language, and adds an error to `faults` for each duplicate.
+/// Reads all messages of a language, and adds an error to `faults` for each duplicate and syntax error.
 fn read_language(name: &str, faults: &mut Vec<String>) -> TaskResult<ArgumentsByMessage> {
     let mut all = ArgumentsByMessage::new();
     for path in repo_files::files_in(&repo_files::root().join(FOLDER).join(name), ".ftl") {
-        for (message, arguments) in message_arguments(&repo_files::read(&path)?) {
+        let text = repo_files::read(&path)?;
+        let errors = message_catalogue::list_syntax_errors(&text);
+        faults.extend(errors.iter().map(|(line, what)| format!("{}:{line}: {what}.", path.display())));
+        for (message, arguments) in message_arguments(&text) {
             if all.insert(message.clone(), arguments).is_some() {
                 faults.push(format!("{}: `{message}` stands twice.", path.display()));
             }
@@ -193,45 +192,24 @@ fn find_say_calls(tokens: &[RustToken]) -> Vec<SayMacroCall> {
 
 /// Returns the arguments of each message in a Fluent file, including those of the messages that it refers to.
 fn message_arguments(file: &str) -> ArgumentsByMessage {
-    arguments(file, |_| true)
+    arguments(file, |message| &message.shown | &message.selectors)
 }
 
 /// Like [`message_arguments`], but without the arguments that only select a variant (`$name ->`).
 fn displayed_arguments(file: &str) -> ArgumentsByMessage {
-    arguments(file, |rest| !rest.trim_start().starts_with("->"))
+    arguments(file, |message| message.shown.clone())
 }
 
-/// Returns the arguments of each message. `counts` gets the text after an argument's name, and decides
-/// whether to include it.
-fn arguments(file: &str, counts: fn(&str) -> bool) -> ArgumentsByMessage {
-    let bodies: Vec<(String, String)> = message_catalogue::split_messages(file)
-        .iter()
-        .filter_map(|message| message.split_once('='))
-        .map(|(name, body)| (name.trim().to_string(), body.to_string()))
-        .collect();
-    let direct: ArgumentsByMessage =
-        bodies.iter().map(|(name, body)| (name.clone(), names_in(body, Some('$'), counts))).collect();
-    let mut all = direct.clone();
-    for (name, body) in &bodies {
+/// Returns the arguments that `own` gives for each message and for those that it refers to.
+fn arguments(file: &str, own: fn(&CatalogueMessage) -> BTreeSet<String>) -> ArgumentsByMessage {
+    let messages = message_catalogue::parse(file);
+    let direct: ArgumentsByMessage = messages.iter().map(|it| (it.name.clone(), own(it))).collect();
+    let with_references = |message: &CatalogueMessage| {
         // A referenced message gets its arguments from the message that refers to it.
-        let others = names_in(body, None, |_| true).into_iter().filter_map(|other| direct.get(&other));
-        let others: BTreeSet<String> = others.flatten().cloned().collect();
-        all.entry(name.clone()).or_default().extend(others);
-    }
-    all
-}
-
-/// Returns the names that follow an opening brace: arguments if `sign` is `$`, or else references to messages
-/// and terms.
-fn names_in(pattern: &str, sign: Option<char>, counts: fn(&str) -> bool) -> BTreeSet<String> {
-    let is_of_name = |letter: char| letter.is_ascii_alphanumeric() || matches!(letter, '_' | '-');
-    let inside = pattern.split('{').skip(1).map(str::trim_start);
-    let named = inside.filter_map(|inside| sign.map_or(Some(inside), |sign| inside.strip_prefix(sign)));
-    let names = named.filter_map(|named| {
-        let end = named.find(|letter| !is_of_name(letter)).unwrap_or(named.len());
-        counts(&named[end..]).then(|| named[..end].to_string())
-    });
-    names.filter(|name| !name.is_empty()).collect()
+        let names = message.references.iter().chain([&message.name]);
+        (message.name.clone(), names.filter_map(|name| direct.get(name)).flatten().cloned().collect())
+    };
+    messages.iter().map(with_references).collect()
 }
 
 #[cfg(test)]

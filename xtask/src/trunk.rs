@@ -1,6 +1,5 @@
 //! The commands that build the site. Trunk does the building, as `Trunk.toml` and `index.html` describe.
 
-use crate::options::TaskArguments;
 use crate::subprocess::{TaskResult, command, exec, run, run_timed_step};
 use crate::wasm_build_tools::{self, BuildTool};
 use crate::{bindgen_shim, manual, message_catalogue, repo_files, setup, trunk_cache};
@@ -11,20 +10,19 @@ use std::process::Command;
 const FIRST_BUILD: &str = "about 5 minutes, or 14 with --release";
 
 /// `cargo xtask serve`: serves the page, and rebuilds it when a source changes.
-pub fn serve(options: &TaskArguments) -> TaskResult {
-    let port = options.value("--port").unwrap_or("8080");
+pub fn serve(port: u16, is_release: bool, opens_browser: bool) -> TaskResult {
     check_port(port)?;
-    let mut trunk = trunk_command("serve", options.has("--release"))?;
-    trunk.args(["--port", port, "--dist", "target/serve"]);
+    let mut trunk = trunk_command("serve", is_release)?;
+    trunk.args(["--port", &port.to_string(), "--dist", "target/serve"]);
     println!(
         "xtask: the page answers once it is built. On two slow cores, the first build takes {FIRST_BUILD}."
     );
-    exec(trunk.args(options.has("--open").then_some("--open")))
+    exec(trunk.args(opens_browser.then_some("--open")))
 }
 
 /// `cargo xtask dist`: builds the site to publish, and prints its sizes.
-pub fn dist(options: &TaskArguments) -> TaskResult {
-    build_release(options.value("--public-url"))?;
+pub fn dist(public_url: Option<&str>) -> TaskResult {
+    build_release(public_url)?;
     print_sizes()
 }
 
@@ -47,7 +45,7 @@ pub fn prepare_assets() -> TaskResult {
     run(command("node").args(["tools/site/bundle.mjs", "target/assets"]))?;
     for code in message_catalogue::languages()? {
         let file = repo_files::root().join(format!("target/assets/words-{code}.ftl"));
-        repo_files::write(&file, &message_catalogue::read_language(&code)?.concat())?;
+        repo_files::write(&file, &message_catalogue::read_language(&code)?)?;
     }
     manual::build("target/assets")
 }
@@ -86,9 +84,7 @@ fn trunk_command(verb: &str, is_release: bool) -> TaskResult<Command> {
 }
 
 /// Checks that the port is free, which Trunk would notice only after minutes of building.
-fn check_port(text: &str) -> TaskResult {
-    let port = text.parse().ok().filter(|port: &u16| *port > 0);
-    let port = port.ok_or_else(|| format!("`{text}` is no port: give a number from 1 to 65535."))?;
+fn check_port(port: u16) -> TaskResult {
     match TcpListener::bind(("127.0.0.1", port)) {
         Ok(_) => Ok(()),
         Err(_) => Err(format!("port {port} is taken: give another, as in `--port {}`.", port ^ 1)),
@@ -110,12 +106,9 @@ mod tests {
     }
 
     #[test]
-    fn a_port_has_to_be_a_number_and_free() {
-        for text in ["", "http", "0", "65536", "-1"] {
-            assert!(check_port(text).unwrap_err().contains("is no port"), "{text}");
-        }
+    fn a_port_has_to_be_free() {
         let other = TcpListener::bind(("127.0.0.1", 0)).unwrap();
         let taken = other.local_addr().unwrap().port();
-        assert!(check_port(&taken.to_string()).unwrap_err().contains("is taken"));
+        assert!(check_port(taken).unwrap_err().contains("is taken"));
     }
 }

@@ -3,14 +3,15 @@
 
 use crate::setup::{self, on_path, tool_version};
 use crate::subprocess::{TaskResult, cargo, run, run_timed_step};
-use crate::{tool_cache, trunk_cache, wasm_tool_versions};
+use crate::{repo_files, tool_cache, trunk_cache, wasm_tool_versions};
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
-/// Trunk 0.22 needs a newer Rust than ours.
-const TRUNK_VERSION: &str = "0.21.14";
+const TRUNK_VERSION: &str = "0.22.1";
+const WASM_PACK_VERSION: &str = "0.15.2";
 
 /// After an upgrade, compare static/manual/index.hbs and tools/licences/mdbook.mjs with its search scripts.
-const MDBOOK_VERSION: &str = "0.5.2";
+const MDBOOK_VERSION: &str = "0.5.4";
 
 /// Where installers put programs: cargo and conda, conda on Windows, and npm.
 const PROGRAM_FOLDERS: [&str; 3] = ["bin", "Library/bin", "node_modules/.bin"];
@@ -23,6 +24,7 @@ pub enum BuildTool {
     TestRunner,
     WasmOpt,
     MdBook,
+    WasmPack,
 }
 
 impl BuildTool {
@@ -33,6 +35,7 @@ impl BuildTool {
             BuildTool::TestRunner => "wasm-bindgen-test-runner",
             BuildTool::WasmOpt => "wasm-opt",
             BuildTool::MdBook => "mdbook",
+            BuildTool::WasmPack => "wasm-pack",
         }
     }
 
@@ -50,6 +53,7 @@ impl BuildTool {
             BuildTool::WasmBindgen | BuildTool::TestRunner => wasm_tool_versions::read()?.wasm_bindgen,
             BuildTool::WasmOpt => wasm_tool_versions::read()?.wasm_opt,
             BuildTool::MdBook => MDBOOK_VERSION.into(),
+            BuildTool::WasmPack => WASM_PACK_VERSION.into(),
         })
     }
 
@@ -61,6 +65,7 @@ impl BuildTool {
             BuildTool::TestRunner => &[Binstall("wasm-bindgen-cli"), BINDGEN_SOURCE],
             BuildTool::WasmOpt => &[TrunkDownload, Conda("binaryen"), Npm("binaryen")],
             BuildTool::MdBook => &[Conda("mdbook"), Binstall("mdbook"), MDBOOK_SOURCE],
+            BuildTool::WasmPack => &[Conda("wasm-pack"), Binstall("wasm-pack"), WASM_PACK_SOURCE],
         }
     }
 
@@ -140,13 +145,14 @@ use ToolInstallMethod::{Binstall, Cargo, Conda, Npm, TrunkDownload};
 
 /// Without rustls, Trunk could download nothing.
 const TRUNK_SOURCE: ToolInstallMethod =
-    Cargo { package: "trunk", about: "5 minutes", flags: &["--locked", "--features=rustls"] };
+    Cargo { package: "trunk", about: "5 minutes", flags: &["--features=rustls"] };
 
 const MDBOOK_SOURCE: ToolInstallMethod =
-    Cargo { package: "mdbook", about: "a minute", flags: &["--locked", "--features=search"] };
+    Cargo { package: "mdbook", about: "a minute", flags: &["--features=search"] };
 
-/// Builds wasm-bindgen from source. It is not `--locked`, because its lock file names crates that some
-/// registries have dropped. It runs after every edit of Rust code, so the crates that read and write WebAssembly are optimised.
+const WASM_PACK_SOURCE: ToolInstallMethod = Cargo { package: "wasm-pack", about: "2 minutes", flags: &[] };
+
+/// wasm-bindgen runs after every edit of Rust code, so the crates that read and write WebAssembly are optimised.
 const BINDGEN_SOURCE: ToolInstallMethod = Cargo {
     package: "wasm-bindgen-cli",
     about: "3 minutes",
@@ -182,16 +188,42 @@ impl ToolInstallMethod {
                 .arg(format!("{package}@{version}"))),
             Cargo { package, about, flags } => {
                 let what = format!("compiling {package} {version} into {}", folder.display());
-                run_timed_step(&what, about, || compile(&format!("{package}@{version}"), flags, folder))
+                run_timed_step(&what, about, || compile(package, version, flags, folder))
             }
         }
     }
 }
 
+/// Compiles a tool from crates.io, with its own lock file if that works.
+fn compile(package: &str, version: &str, flags: &[&str], folder: &Path) -> TaskResult {
+    run(install_command(flags, folder).arg(format!("{package}@{version}"))).or_else(|failure| {
+        let mut unpacked =
+            setup::registry_sources().into_iter().map(|all| all.join(format!("{package}-{version}")));
+        let source = unpacked.find(|source| source.is_dir()).ok_or(failure)?;
+        println!("xtask: trying {package} again, with the latest versions of its dependencies.");
+        compile_without_lock_file(&source, flags, folder)
+    })
+}
+
+/// `cargo install` always uses a package's lock file, which may name crates that a registry doesn't have.
+fn compile_without_lock_file(source: &Path, flags: &[&str], folder: &Path) -> TaskResult {
+    let copy = folder.join("source");
+    repo_files::copy(source, &copy)?;
+    let _ = std::fs::remove_file(copy.join("Cargo.lock"));
+    // The tool cache may lie inside our workspace.
+    let manifest = copy.join("Cargo.toml");
+    repo_files::write(&manifest, &(repo_files::read(&manifest)? + "\n[workspace]\n"))?;
+
+    let result = run(install_command(flags, folder).arg("--path").arg(&copy));
+    let _ = std::fs::remove_dir_all(copy);
+    result
+}
+
 /// Compiles a tool quickly: unoptimised, and without its default features.
-fn compile(package: &str, flags: &[&str], folder: &Path) -> TaskResult {
-    run(cargo()
-        .args(["install", "--no-default-features", package])
+fn install_command(flags: &[&str], folder: &Path) -> Command {
+    let mut install = cargo();
+    install
+        .args(["install", "--no-default-features"])
         .args(flags)
         .arg("--root")
         .arg(folder)
@@ -199,7 +231,8 @@ fn compile(package: &str, flags: &[&str], folder: &Path) -> TaskResult {
         .env("CARGO_PROFILE_RELEASE_LTO", "off")
         .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "64")
         .env("CARGO_PROFILE_RELEASE_DEBUG", "false")
-        .env_remove("CARGO_TARGET_DIR"))
+        .env_remove("CARGO_TARGET_DIR");
+    install
 }
 
 #[cfg(test)]
@@ -212,5 +245,21 @@ mod tests {
         let version = tool_version(rustc).unwrap();
         assert_eq!(find("rustc", &version, Path::new("nowhere")), on_path(rustc));
         assert_eq!(find("rustc", "0.1.0", Path::new("nowhere")), None);
+    }
+
+    #[test]
+    fn a_tool_is_compiled_although_its_lock_file_is_useless() {
+        let folder = std::env::temp_dir().join(format!("wavetank-unlocked-{}", std::process::id()));
+        let source = folder.join("tool-1.0.0");
+        for (file, text) in [
+            ("Cargo.toml", "[package]\nname = 'tool'\nedition = '2024'\n"),
+            ("Cargo.lock", "version = 999\n"),
+            ("src/main.rs", r#"fn main() { println!("tool 1.0.0") }"#),
+        ] {
+            repo_files::write(&source.join(file), text).unwrap();
+        }
+        compile_without_lock_file(&source, &["--quiet"], &folder).unwrap();
+        assert!(find("tool", "1.0.0", &folder).is_some());
+        std::fs::remove_dir_all(folder).unwrap();
     }
 }

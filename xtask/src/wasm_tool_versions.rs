@@ -27,7 +27,7 @@ pub fn read() -> TaskResult<WasmToolVersions> {
 fn consistent_versions(manifest: &str, lock: &str, trunk: &str) -> TaskResult<WasmToolVersions> {
     let locked = locked_version(lock, "wasm-bindgen").ok_or("Cargo.lock does not name wasm-bindgen.")?;
     let pinned = pinned_version(manifest, "wasm-bindgen")
-        .ok_or("Cargo.toml must pin wasm-bindgen, as in `wasm-bindgen = { version = \"=0.2.130\" }`.")?;
+        .ok_or("Cargo.toml must pin wasm-bindgen, as in `wasm-bindgen = { version = \"=0.2.132\" }`.")?;
     let asked = value(trunk, "wasm_bindgen").ok_or("Trunk.toml must name wasm_bindgen under [tools].")?;
     let wasm_opt = value(trunk, "wasm_opt")
         .and_then(|version| version.strip_prefix("version_"))

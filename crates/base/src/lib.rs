@@ -10,6 +10,9 @@
 //! assert_eq!(greeting.to_string(), "Hello, S1, S2 and S3!");
 //! ```
 
+// The unit tests are native. Only `tests/browser` runs in WebAssembly.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 pub mod collections;
 pub mod file_type;
 pub mod i18n;

@@ -11,6 +11,9 @@
 //! assert!(story.any(|line| line.contains("leader")));
 //! ```
 
+// The unit tests are native. Only `tests/browser` runs in WebAssembly.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod account;
 pub mod explain;
 pub mod layout;

@@ -21,6 +21,9 @@
 //! assert!(found.run.is_some());
 //! ```
 
+// The unit tests are native. Only `tests/browser` runs in WebAssembly.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod fuzz;
 pub mod measure;
 pub mod rule_needs;

@@ -15,6 +15,9 @@
 //! assert_eq!(read.history.0.len(), 1);
 //! ```
 
+// The unit tests are native. Only `tests/browser` runs in WebAssembly.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 pub mod export;
 pub mod import;
 

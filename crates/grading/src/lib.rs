@@ -4,6 +4,9 @@
 //! [`ClassGrades`] grades one lesson in detail, and [`CourseGrader`] the assignments of a course. Both give a
 //! [`MarkSheet`], from which the files for learning platforms are written.
 
+// The unit tests are native. Only `tests/browser` runs in WebAssembly.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod assignments;
 mod class_edits;
 mod course_grader;

@@ -6,6 +6,9 @@
 //!
 //! This crate serves the command line and the page. Its interface is not stable.
 
+// The unit tests are native. Only `tests/browser` runs in WebAssembly.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod cluster;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod go_lab;

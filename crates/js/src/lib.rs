@@ -13,6 +13,9 @@
 //! assert!(matches!(action, Ok(Action::Crash { server }) if server.to_string() == "S2"));
 //! ```
 
+// The unit tests are native. Only `tests/browser` runs in WebAssembly.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 pub mod args;
 #[cfg(feature = "js")]
 pub mod bridge;

@@ -9,6 +9,9 @@
 //! assert_eq!(run.world().servers().iter().filter(|server| server.up).count(), 2);
 //! ```
 
+// The unit tests are native. Only `tests/browser` runs in WebAssembly.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 pub mod console;
 pub mod learn;
 

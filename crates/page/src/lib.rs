@@ -20,6 +20,9 @@
 //! | `screens` | Explore, Learn, the game, Write your own, experiments, teaching and imports |
 //! | `page` | the root component, routing, the keyboard and startup |
 
+// The unit tests are native. Only `tests/browser` runs in WebAssembly.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod browser;
 mod commands;
 mod export;

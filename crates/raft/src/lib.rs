@@ -57,6 +57,9 @@
 //! assert!(effects.iter().any(|effect| matches!(effect, Effect::Persist(_))));
 //! ```
 
+// The unit tests are native. Only `tests/browser` runs in WebAssembly.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 mod canonical;
 pub mod config;
 mod election;

@@ -21,6 +21,9 @@
 //! assert_eq!(replay.digest(), run.digest());
 //! ```
 
+// The unit tests are native. Only `tests/browser` runs in WebAssembly.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 pub mod check;
 pub mod kv;
 pub mod sim;

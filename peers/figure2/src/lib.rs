@@ -37,8 +37,6 @@
 //! A command is identified by its index, its term, and which of that term's leaders accepted it, so that two
 //! leaders of one term accept different commands. Servers see only the term.
 
-#![forbid(unsafe_code)]
-
 mod property;
 mod rule_switches;
 mod search;

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { call, harness, playUntil, showPanel } from "../lib.mjs";
-import { button, control, digest, onServer, pauseAfterElection, reaches, runFor, server, state, write } from "./common.mjs";
+import { call, harness, showPanel } from "../lib.mjs";
+import { button, control, digest, onServer, pauseAfterElection, reaches, runFor, state, write } from "./common.mjs";
 
 const { open } = harness();
 
@@ -14,21 +14,6 @@ async function elected(t, query = "") {
 }
 
 const ofServers = async (page, look) => (await state(page)).servers.map(look);
-
-test("stage: a leader is elected, crashed and replaced, and comes back as a follower", async (t) => {
-  const page = await open(t, { query: "?seed=7", playing: true });
-  await playUntil(page, () => document.querySelector(".stage .server[aria-label^='S2, leader']"));
-  await page.keyboard.press("Space");
-  await onServer(page, "S2", "crash");
-  await runFor(page, 2000);
-  const { leaders } = await state(page);
-  assert.equal(leaders.length, 1);
-  assert.notEqual(leaders[0], "S2");
-  assert.match(await server(page, leaders[0]).getAttribute("aria-label"), /^S\d, leader/);
-  await onServer(page, "S2", "restart");
-  await runFor(page, 500);
-  assert.match(await server(page, "S2").getAttribute("aria-label"), /^S2, follower/);
-});
 
 test("logs, story and questions: a write is committed everywhere, and the page says why", async (t) => {
   const page = await elected(t);

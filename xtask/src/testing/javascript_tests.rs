@@ -25,7 +25,7 @@ const RUNS_ALONE: &str = "browsers.test.mjs";
 /// The environment variables that tell a test file which builds to test.
 pub type NodeTestEnvVars = Vec<(&'static str, OsString)>;
 
-/// Tests the npm package in Node and in a browser, its types, the frozen clients of releases, and the
+/// Tests the npm package in Node and in a browser, its types, the stored data of releases, and the
 /// linter of scripts.
 pub fn test_npm_package(selection: TestSelection) -> TaskResult<TestCounts> {
     let files = filter_files(selection, [files("tests/npm")?, files("tests/lint")?].concat());

@@ -8,8 +8,8 @@ use crate::wasm_build_tools::BuildTool;
 use crate::{browser_setup, setup, trunk};
 use std::path::PathBuf;
 
-/// The book generators, from conda-forge, in which embedding a run is tested.
-const BOOKS: [&str; 2] = ["mdbook=0.5.2", "quarto=1.9.37"];
+/// The book generators in which embedding a run is tested, in the latest versions that conda-forge has.
+const BOOKS: [&str; 2] = ["mdbook=0.5", "quarto=1.9"];
 
 /// Runs one short end-to-end test of the development page, which `cargo xtask serve` shows.
 pub fn journeys(selection: TestSelection) -> TaskResult<TestCounts> {

@@ -1,10 +1,8 @@
-//! The phases whose tests are written in Rust.
+//! The phases whose tests are native Rust programs.
 
 use super::counts::{TestCounts, run_rust};
 use super::{TestSelection, TestTier};
-use crate::browser_setup::{self, ChromeInstallation};
 use crate::subprocess::{TaskResult, cargo, format_command_line, run, run_streaming};
-use crate::wasm_build_tools::BuildTool;
 use crate::{campaign_doc_tests, repo_files, setup};
 use std::path::PathBuf;
 use std::process::Command;
@@ -78,38 +76,6 @@ fn prepare_native(selection: TestSelection) -> TaskResult<Command> {
 pub fn build_cli() -> TaskResult<PathBuf> {
     run(cargo().args(["test", "--no-run", "--test", "cli"]))?;
     Ok(repo_files::target_dir().join("debug").join(format!("wavetank{}", std::env::consts::EXE_SUFFIX)))
-}
-
-/// The tests of tests/browser, which Rust's own harness cannot run: wasm-bindgen's opens a browser.
-pub fn wasm(selection: TestSelection) -> TaskResult<TestCounts> {
-    let browser = browser_setup::set_up()?;
-    setup::wasm_target()?;
-    let runner = BuildTool::TestRunner.find_or_install()?;
-    let mut test = cargo();
-    test.args(["test", "--no-fail-fast", "--test", "browser", "--features", "no-catalog"])
-        .args(setup::FOR_WASM);
-    // The other packages' tests have dependencies that do not compile to WebAssembly.
-    test.args(["--package", "wavetank", "--profile", "dev-wasm"]);
-    // These tests hardly search, so optimising that would only cost time.
-    test.arg("--config=profile.dev-wasm.package.wavetank-explore.opt-level=0");
-    test.args(selection.filter)
-        .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", runner)
-        .env("CHROMEDRIVER", &browser.driver)
-        .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", capabilities(&browser)?)
-        // In seconds. The default of 20 is too short for hundreds of seeds on a slow machine.
-        .env("WASM_BINDGEN_TEST_TIMEOUT", "600");
-    run_rust(&mut test, selection.times)
-}
-
-/// Tells chromedriver which browser to open, and how.
-fn capabilities(browser: &ChromeInstallation) -> TaskResult<PathBuf> {
-    let file = repo_files::target_dir().join("xtask").join("webdriver.json");
-    // For paths, Rust's `{:?}` quoting is valid JSON.
-    let text = format!(
-        r#"{{ "goog:chromeOptions": {{ "binary": {:?}, "args": ["disable-gpu", "no-first-run", "disable-background-networking"] }} }}"#,
-        browser.chrome.display().to_string()
-    );
-    repo_files::write(&file, &text).map(|()| file)
 }
 
 /// Compares the protocol, the search and the linearizability checker with other programs, and tests the

@@ -161,17 +161,9 @@ fn draw_charts(run: &Run, events: &VecDeque<Arc<Event>>, history: &TermHistory) 
     let shows_heartbeats =
         run.world().is_manual() || MessageChart::new(run, events, options).subjects.is_empty();
 
-    // Rust 1.95 crashes on `..options` in a closure, so this is a loop.
-    let mut figures = Vec::new();
-    let mut before = None;
-    loop {
-        let chart = MessageChart::new(run, events, ChartOptions { before, shows_heartbeats, ..options });
-        figures.push(chart.figure);
-        before = chart.cut_at;
-        if before.is_none() {
-            break;
-        }
-    }
+    let draw = |before| MessageChart::new(run, events, ChartOptions { before, shows_heartbeats, ..options });
+    let charts = std::iter::successors(Some(draw(None)), |later| later.cut_at.map(|cut| draw(Some(cut))));
+    let mut figures = Vec::from_iter(charts.map(|chart| chart.figure));
     figures.reverse();
     figures
 }

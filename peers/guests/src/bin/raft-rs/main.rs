@@ -10,7 +10,7 @@ use guests::{ELECTION_TICKS, HEARTBEAT_TICKS, RaftLibraryAdapter, Result};
 use raft::storage::MemStorage;
 use raft::{Config, GetEntriesContext, INVALID_ID, RawNode, Ready, StateRole};
 use rand::rngs::StdRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 
 use messages::{RaftRsMessageFields, export_entries, import_entries};
 
@@ -57,7 +57,7 @@ impl RaftRsGuestServer {
         let logger = slog::Logger::root(slog::Discard, slog::o!());
         let node = RawNode::new(&Config { id: start.id.0, ..config.clone() }, storage, &logger)?;
         let mut rng = StdRng::seed_from_u64(start.seed);
-        let election_ticks = rng.gen_range(ELECTION_TICKS);
+        let election_ticks = rng.random_range(ELECTION_TICKS);
         Ok(Self { node, rng, election_ticks })
     }
 
@@ -67,7 +67,7 @@ impl RaftRsGuestServer {
         while self.node.has_ready() {
             let mut ready = self.node.ready();
             if ready.ss().is_some() || self.node.raft.term != self.node.store().rl().hard_state().term {
-                self.election_ticks = self.rng.gen_range(ELECTION_TICKS);
+                self.election_ticks = self.rng.random_range(ELECTION_TICKS);
             }
             effects.extend(self.save(&ready)?.map(|save| Effect::Save { save }));
             let mut messages = [ready.take_messages(), ready.take_persisted_messages()].concat();
