@@ -21,7 +21,7 @@ jobs:
           - name: slow
             only: slow
           - name: wasm-journeys-trunk
-            only: wasm,journeys,trunk
+            only: wasm,wasm-commands,journeys,trunk
           - name: package
             only: package
           - name: page
@@ -43,7 +43,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     env:
-      RUSTUP_TOOLCHAIN: 1.95.0 # as in xtask.yml
+      RUSTUP_TOOLCHAIN: 1.100.1 # as in xtask.yml
     steps:
       - uses: actions/checkout@v7
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal

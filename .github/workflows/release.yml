@@ -1,4 +1,4 @@
-# For a tag such as v0.7.0: tests the site and the npm package, releases those very files, and then adds the command line.
+# For a tag such as v0.8.0: tests the site and the npm package, releases those very files, and then adds the command line.
 name: Release
 
 on:
@@ -10,7 +10,7 @@ permissions:
 
 env:
   CI: "true"
-  RUSTUP_TOOLCHAIN: 1.95.0 # as in xtask.yml
+  RUSTUP_TOOLCHAIN: 1.100.1 # as in xtask.yml
 
 jobs:
   package:
@@ -40,8 +40,8 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          # Built on Debian 11, so that the program runs with glibc 2.31 and later.
-          - { os: ubuntu-24.04, name: linux-x86_64, file: wavetank, container: "rust:1.95.0-bullseye" }
+          # Built on Debian 12, the oldest that Rust has an image for, so that the program runs with glibc 2.36 and later.
+          - { os: ubuntu-24.04, name: linux-x86_64, file: wavetank, container: "rust:1.100.1-bookworm" }
           - { os: macos-26, name: macos-arm64, file: wavetank }
           - { os: windows-2025, name: windows-x86_64, file: wavetank.exe }
     runs-on: ${{ matrix.os }}
@@ -54,7 +54,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
       - run: cargo install --locked --path . --root installed
       - name: Try it outside the checkout, and pack it

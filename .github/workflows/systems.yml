@@ -16,7 +16,7 @@ concurrency:
 
 env:
   CI: "true"
-  RUSTUP_TOOLCHAIN: 1.95.0 # as in xtask.yml
+  RUSTUP_TOOLCHAIN: 1.100.1 # as in xtask.yml
 
 jobs:
   guides:
@@ -39,7 +39,7 @@ jobs:
           path: José
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       # For prebuilt Trunk and mdBook, which conda-forge lacks for these systems. Python comes with the image.
       - uses: taiki-e/install-action@v2
         with:
@@ -57,3 +57,5 @@ jobs:
         run: node --test tests/npm/guides.test.mjs
         env:
           WAVETANK_PROGRAM: target/release/${{ matrix.file }}
+      - name: Expand patterns in file names
+        run: node --test tests/npm/patterns.test.mjs

@@ -42,7 +42,7 @@ permissions:
 
 env:
   CI: "true"
-  RUSTUP_TOOLCHAIN: 1.95.0 # as in nightly.yml and release.yml
+  RUSTUP_TOOLCHAIN: 1.100.1 # as in nightly.yml and release.yml
 
 jobs:
   xtask:
@@ -54,7 +54,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
       - name: Install Rust
         run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --component rustfmt,clippy --target wasm32-unknown-unknown
       - uses: actions/cache@v6

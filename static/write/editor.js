@@ -7,6 +7,7 @@ import { fitPaste } from "./paste.js";
 /* oxlint-disable import/no-unassigned-import -- These register grammars and add styles. */
 import "prism-code-editor/prism/languages/javascript";
 import "prism-code-editor/prism/languages/python";
+// @ts-expect-error -- The bundler imports this file as a style sheet.
 import "./editor.css";
 import { addStepMarks } from "./step_marks.js";
 

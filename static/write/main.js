@@ -6,6 +6,7 @@ import javascriptStarter from "../../crates/guest/kits/server.mjs" with { type: 
 import pythonStarter from "../../crates/guest/kits/server.py";
 import { createEditor, createHistory } from "./editor.js";
 import { keepOffline } from "./files.js";
+// @ts-expect-error -- The bundler imports this file as a style sheet.
 import "./screen.css";
 import { takenParts, takePart } from "./parts.js";
 import { createPool } from "./pool.js";

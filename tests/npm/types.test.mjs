@@ -4,14 +4,13 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readdirSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join } from "node:path";
 import { test } from "node:test";
 import { ACTIONS } from "./actions.mjs";
 import { ROOT, installed, load, read } from "./lib.mjs";
 
 const { Simulation } = await load("node.js");
-const TSC = createRequire(import.meta.url).resolve("typescript/bin/tsc");
+const TSC = join(import.meta.dirname, "node_modules/typescript/bin/tsc");
 const STRICT = ["--noEmit", "--strict", "--exactOptionalPropertyTypes", "--skipDefaultLibCheck"];
 const TARGET = ["--target", "esnext", "--lib", "esnext", "--module", "nodenext"];
 
