@@ -1,11 +1,10 @@
 // Bundles the scripts of this folder: node build.mjs FOLDER. `cargo xtask` and Trunk call it.
 
 import { build } from "esbuild";
-import { copyFileSync, realpathSync, rmSync, statSync } from "node:fs";
+import { copyFileSync, rmSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
 
-const here = fileURLToPath(new URL(".", import.meta.url));
+const here = import.meta.dirname;
 const inPyodide = (/** @type {string} */ name) => join(here, "../../node_modules/pyodide", name);
 /** Pyodide's files, by their names on the site. offline.js knows them by the word "python". */
 const PYTHON_FILES = { "python.wasm": inPyodide("pyodide.asm.wasm"), "python_stdlib.zip": inPyodide("python_stdlib.zip") };
@@ -55,7 +54,6 @@ export async function bundle(outdir, entryPoints) {
   }
 }
 
-// Node resolves links in the path of a module, but not in its arguments.
-if (realpathSync(process.argv[1]) === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   await bundle(resolve(process.argv[2]), ["main.js", "worker.js", "python.js", "javascript.js"]);
 }

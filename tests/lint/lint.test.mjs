@@ -6,9 +6,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
 
-const CHECK = fileURLToPath(new URL("../../tools/lint/check.mjs", import.meta.url));
+const CHECK = join(import.meta.dirname, "../../tools/lint/check.mjs");
 
 const TYPED = "/** @param {number} n */\nexport const double = (n) => 2 * n;\n";
 const UNTYPED = "export const half = (n) => n / 2;\n";

@@ -3,8 +3,8 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
 import { card, playUntilShown, press, withProgress } from "./course.mjs";
 import { call, eventually, everything, harness, playUntil, showPanel, SIZES } from "./lib.mjs";
 import { withReuse } from "./reuse.mjs";
@@ -12,7 +12,7 @@ import { control, editor, openWrite, truncating, verdict } from "./write.mjs";
 
 const { open, reuse } = withReuse(harness());
 
-const fixture = (name) => fileURLToPath(new URL(`../${name}`, import.meta.url));
+const fixture = (name) => join(import.meta.dirname, `../${name}`);
 const button = (place, name) => place.getByRole("button", { name, exact: true });
 const has = async (locator) => (await locator.count()) > 0;
 const says = (page, selector, hasText) => has(page.locator(selector, { hasText }));

@@ -4,7 +4,6 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
 import { readSourceAddress } from "../../tools/site/source.mjs";
 import { accessible, accessibleApartFromColours, accessibleInBothThemes } from "./axe.mjs";
 import { DIST, SIZES, UNLESS_LONG, call, harness, started } from "./lib.mjs";
@@ -13,7 +12,7 @@ import { listFiles } from "./sizes.mjs";
 
 const { open } = harness();
 
-const DOCS = fileURLToPath(new URL("../../docs", import.meta.url));
+const DOCS = join(import.meta.dirname, "../../docs");
 const PAGES = readdirSync(join(DIST, "manual")).filter((name) => name.endsWith(".html"));
 const SMALL_PHONE = { width: 320, height: 568 };
 

@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import { join } from "node:path";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
 
-const entry = fileURLToPath(new URL("../../static/write/parts.js", import.meta.url));
+const entry = join(import.meta.dirname, "../../static/write/parts.js");
 const { build } = createRequire(entry)("esbuild");
 const bundle = await build({ entryPoints: [entry], bundle: true, format: "esm", loader: { ".txt": "text" }, write: false });
 const { takePart, takenParts } = await import(`data:text/javascript,${encodeURIComponent(bundle.outputFiles[0].text)}`);

@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { createRequire } from "node:module";
+import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { fileURLToPath } from "node:url";
 import { launch } from "./lib.mjs";
 
-const entry = fileURLToPath(new URL("../../static/write/editor.js", import.meta.url));
+const entry = join(import.meta.dirname, "../../static/write/editor.js");
 const { build } = createRequire(entry)("esbuild");
 const { outputFiles } = await build({ entryPoints: [entry], bundle: true, globalName: "bundle", loader: { ".css": "empty" }, write: false });
 

@@ -4,7 +4,6 @@
 
 import { readdir, readFile } from "node:fs/promises";
 import { join, relative } from "node:path";
-import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
 
 /** A body as it goes over the wire. */
@@ -43,7 +42,7 @@ function folded(files) {
   return [...alone, ...[...folders].map(([folder, some]) => total(some, `${folder}/, ${some.length} files`))];
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   const files = await sizes(process.argv[2] ?? "dist");
   for (const { raw, gzip, name } of [{ raw: "raw", gzip: "gzip -9", name: "bytes of" }, ...folded(files), total(files)]) {
     console.log(`${String(raw).padStart(10)} ${String(gzip).padStart(10)}  ${name}`);

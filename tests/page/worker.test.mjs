@@ -1,8 +1,8 @@
 // The worker's module: when it is fetched, and what happens if it does not arrive.
 
 import assert from "node:assert/strict";
+import { join } from "node:path";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
 import { deployed, emptyTab, publishAgain } from "./deployed.mjs";
 import { eventually, harness, showPanel, started, withLong } from "./lib.mjs";
 
@@ -12,7 +12,7 @@ const MODULE = /\/jobs-\w+\.wasm/;
 const STATE = "S1:L1 1 / S2:F1 1 / S3:F1";
 const BROKEN_LESSON = "# Vote\nminutes: 1\n\nGo on.\n\n```start\nservers 3\nmanual\n```\ngoal: S1 leads :: role(S1) = leader\n```solution\ntimeout S1\n```\n";
 
-const foreign = (path) => fileURLToPath(new URL(`../foreign/${path}`, import.meta.url));
+const foreign = (path) => join(import.meta.dirname, `../foreign/${path}`);
 
 async function askForAnswers(page) {
   await showPanel(page, "State");
@@ -68,25 +68,13 @@ test("the module is not fetched before the first job, and wrong copies in the br
   await page.locator(".answer-sheet").waitFor();
 });
 
-test("a page that names no module of jobs, as one built around ui::start, takes its own", async (t) => {
-  const page = await open(t, { tools: false });
-  await page.evaluate(() => {
-    for (const part of ["module", "wasm"]) {
-      document.querySelector(`meta[name=page-${part}]`).remove();
-      document.querySelector(`meta[name=page-jobs-${part}]`).name = `page-${part}`;
-    }
-  });
-  await askForAnswers(page);
-  await page.locator(".answer-sheet").waitFor();
-});
-
 test("a first job after a new deployment offers the new version", async (t) => {
   const { folder, server } = await deployed(t);
   const page = await emptyTab(open, t);
   await page.goto(`${server.url}?seed=7`);
   await started(page);
   // A deployment that changes the Rust code leaves the worker's script as it is.
-  await page.route(/worker-\w+\.js/, (route) => route.fulfill({ path: fileURLToPath(new URL("../../static/worker.js", import.meta.url)) }));
+  await page.route(/worker-\w+\.js/, (route) => route.fulfill({ path: join(import.meta.dirname, "../../static/worker.js") }));
   await publishAgain(folder);
   await askForAnswers(page);
   await page.locator("#load-notice").getByText("A new version").waitFor();

@@ -6,9 +6,8 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { fileURLToPath } from "node:url";
 
-const HERE = fileURLToPath(new URL(".", import.meta.url));
+const HERE = import.meta.dirname;
 const EXEMPT = "tools/lint/exempt.json";
 const [task, root = resolve(HERE, "../..")] = process.argv.slice(2);
 

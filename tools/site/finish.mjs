@@ -4,8 +4,8 @@
 import { buildSync, transformSync } from "esbuild";
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { copyFileSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { basename, join, parse } from "node:path";
+import { copyFileSync, globSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { join, parse } from "node:path";
 import { readSiteAddress, readSourceAddress } from "./source.mjs";
 
 const { TRUNK_STAGING_DIR: site, TRUNK_PUBLIC_URL: base, TRUNK_PROFILE: profile } = process.env;
@@ -51,8 +51,7 @@ function addHash(path, stem = parse(path).name) {
 
 /** Trunk copies whole folders, with what a file manager left in them. Many hosts would not serve such a file. */
 function removeHiddenFiles() {
-  const hidden = readdirSync(inSite(""), { recursive: true, encoding: "utf8" }).filter((path) => basename(path).startsWith("."));
-  for (const path of hidden) rmSync(inSite(path), { recursive: true, force: true });
+  for (const path of globSync("**/.*", { cwd: site })) rmSync(inSite(path), { recursive: true, force: true });
 }
 
 /**
@@ -72,7 +71,7 @@ function pack(path) {
 function linkAssets() {
   const script = base + addHash("page.js");
   const wasm = addHash(pack("page_bg.wasm"), "page");
-  const catalogues = readdirSync(inSite("")).toSorted().filter((file) => file.endsWith(".ftl"));
+  const catalogues = globSync("*.ftl", { cwd: site }).toSorted();
   const source = readSourceAddress(process.env);
   return [
     `<link rel="stylesheet" href="${base}${addHash("page.css")}">`,
@@ -103,7 +102,7 @@ function linkPreview() {
 /** Listing takes a second, so a development build reuses the last list until the dependencies or the generator change. */
 function writeLicences() {
   const list = "target/LICENSES.txt";
-  const inputs = ["Cargo.lock", "package-lock.json", "tools/licences.mjs", ...readdirSync("tools/licences").map((name) => `tools/licences/${name}`)];
+  const inputs = ["Cargo.lock", "package-lock.json", "tools/licences.mjs", ...globSync("tools/licences/*")];
   const listedMs = statSync(list, { throwIfNoEntry: false })?.mtimeMs ?? -Infinity;
   if (profile === "release" || inputs.some((input) => statSync(input).mtimeMs > listedMs)) {
     execFileSync(process.execPath, ["tools/licences.mjs", "site", list], { stdio: "inherit" });

@@ -3,9 +3,9 @@
 import { buildSync } from "esbuild";
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { basename, join } from "node:path";
 import { MDBOOK_SCRIPTS } from "../licences/mdbook.mjs";
 import { finishPage } from "./manual/html.mjs";
 import { APPENDICES, findChapter, readRebased } from "./manual/links.mjs";
@@ -18,34 +18,28 @@ const [mdbook, site] = process.argv.slice(2);
 const manual = join(site, "manual");
 const book = mkdtempSync(join(tmpdir(), "wavetank-manual-"));
 
-const listVisible = (/** @type {string} */ folder) => readdirSync(folder).filter((name) => !name.startsWith("."));
 const readBuilt = (/** @type {string} */ file) => readFileSync(join(book, "book", file), "utf8");
 const bundle = (/** @type {string} */ file) => buildSync({ entryPoints: [file], bundle: true, minify: true, external: ["*.woff2"], write: false }).outputFiles[0].text;
 
 /**
- * Copies a file, or a folder without its hidden files. On Windows, Node's `cpSync` fails in paths that are not ASCII.
+ * Copies a file, or a folder without its hidden files. A file that several pages link to is copied once.
  * @param {string} from
  * @param {string} to
  */
 function copy(from, to) {
-  if (statSync(from).isDirectory()) {
-    for (const name of listVisible(from)) copy(join(from, name), join(to, name));
-  } else {
-    mkdirSync(dirname(to), { recursive: true });
-    writeFileSync(to, readFileSync(from));
-  }
+  cpSync(from, to, { recursive: true, force: false, filter: (path) => path === from || !basename(path).startsWith(".") });
 }
 
 /** Pictures, examples and schemas are published as they are. */
 function copyAttachments() {
-  for (const name of listVisible("docs").filter((name) => !name.endsWith(".md"))) {
+  for (const name of globSync("*", { cwd: "docs", exclude: ["*.md"] })) {
     copy(join("docs", name), join(manual, name));
   }
 }
 
 /** Writes mdBook's sources, and copies the files that they link to into the site. */
 function writeChapters() {
-  const pages = readdirSync("docs").filter((name) => /^\w.*\.md$/.test(name) && name !== "SUMMARY.md");
+  const pages = globSync("[[:word:]]*.md", { cwd: "docs", exclude: ["SUMMARY.md"] });
   mkdirSync(join(book, "src"));
   for (const file of [...pages.map((name) => `docs/${name}`), ...APPENDICES.map(({ file }) => file)]) {
     const { text, copies } = readRebased(file, ROOT);
@@ -86,7 +80,7 @@ function writeAssets() {
 
 /** @param {string[][]} assets */
 function writePages(assets) {
-  for (const file of listVisible(join(book, "book")).filter((name) => name.endsWith(".html") && name !== "toc.html")) {
+  for (const file of globSync("*.html", { cwd: join(book, "book"), exclude: ["toc.html"] })) {
     let html = readBuilt(file).replaceAll(`="${ROOT}manual/`, '="').replaceAll(`="${ROOT}./`, '="../').replaceAll(`="${ROOT}`, '="../');
     for (const [name, hashed] of assets) html = html.replace(`="${name}"`, `="${hashed}"`);
     writeFileSync(join(manual, file), finishPage(html, file));

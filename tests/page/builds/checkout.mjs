@@ -4,9 +4,8 @@ import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 
-const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
+const ROOT = join(import.meta.dirname, "../../..");
 
 /** Copies what a clone would have, with the changes that are not committed yet. Returns the options for a process in it. */
 export function copyCheckout() {

@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 import { test } from "node:test";
-import { fileURLToPath } from "node:url";
 import { accessible } from "../axe.mjs";
 import { solve, steps } from "../course.mjs";
 import { SIZES, file, harness, showPanel, started } from "../lib.mjs";
@@ -86,7 +86,7 @@ test("foreign files: logs of a real cluster and a client history are judged", as
     const [chooser] = await Promise.all([page.waitForEvent("filechooser"), file(page, "Open")]);
     await chooser.setFiles(files);
   };
-  await choose(["a", "b", "c"].map((name) => fileURLToPath(new URL(`../../foreign/ovsdb/replaced/${name}.db`, import.meta.url))));
+  await choose(["a", "b", "c"].map((name) => join(import.meta.dirname, `../../foreign/ovsdb/replaced/${name}.db`)));
   const logs = page.getByRole("dialog", { name: "Real logs" });
   assert.match(await logs.locator(".foreign-verdicts").textContent(), /Log Matching held/);
   // The logs have one column until the dialog's width is measured.
