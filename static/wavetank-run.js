@@ -52,12 +52,25 @@
   /** @param {string} script */
   const linkOfScript = (script) => `#script=${encodeURIComponent(script)}`;
 
+  /**
+   * This page doesn't have Wavetank's module, and a link can only carry a script as text.
+   * @param {Response} response
+   */
+  async function readScript(response) {
+    const bytes = await response.arrayBuffer();
+    try {
+      return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+    } catch {
+      throw new Error(`${response.url} can't be read as text. Save it as UTF-8.`);
+    }
+  }
+
   /** A saved run (`w1`) or a lesson (`l1`) as a link: docs/formats.md. */
   async function linkOf(kind, response) {
     if (!response.ok) throw new Error(`${response.url} cannot be read: ${response.status} ${response.statusText}.`);
     // A .txt file is a script, unless it holds a saved run or its link.
     const script = kind === "w1" && (await response.clone().text());
-    if (script && !/^\s*(\{|\S*w\d+\.[\w-]{8})/.test(script) && /\.txt$/i.test(new URL(response.url).pathname)) return linkOfScript(script);
+    if (script && !/^\s*(\{|\S*w\d+\.[\w-]{8})/.test(script) && /\.txt$/i.test(new URL(response.url).pathname)) return linkOfScript(await readScript(response));
     const packed = response.body.pipeThrough(new CompressionStream("deflate"));
     const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
     const text = Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");

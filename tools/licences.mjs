@@ -1,10 +1,9 @@
 // Writes the licences of all that a product bundles: node tools/licences.mjs site|package|program OUTFILE.
 // cargo-about could list the crates, but it would cost minutes of compiling on each fresh machine.
-// Only `site` needs node_modules.
+// `program` needs no node_modules.
 
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { formatNotices } from "./licences/format.mjs";
 import { listMdBook } from "./licences/mdbook.mjs";
 import { listPyodide } from "./licences/pyodide.mjs";
@@ -12,7 +11,7 @@ import { hostTarget, listCrates, listStandardLibrary } from "./licences/rust.mjs
 
 /** @import { Component } from "./licences/format.mjs" */
 
-const ROOT = fileURLToPath(new URL("..", import.meta.url));
+const ROOT = join(import.meta.dirname, "..");
 const WASM = "wasm32-unknown-unknown";
 
 /** @param {string} path */
@@ -49,7 +48,21 @@ function describeDecoder() {
  */
 function describePackage(name) {
   const { version, license } = JSON.parse(read(`node_modules/${name}/package.json`));
-  return { name: `${name} ${version}`, licence: license, notes: [], texts: [read(`node_modules/${name}/LICENSE`)] };
+  const file = readdirSync(join(ROOT, "node_modules", name)).find((file) => /^license(\.md)?$/i.test(file));
+  if (!file) throw new Error(`The package ${name} ships no text of its licence.`);
+  return { name: `${name} ${version}`, licence: license, notes: [], texts: [read(`node_modules/${name}/${file}`)] };
+}
+
+/**
+ * The libraries in crates/js/npm/program/libraries.js, and all that they depend on.
+ * @returns {Component[]}
+ */
+function listProgramLibraries() {
+  const names = new Set(["send", "mime-types"]);
+  for (const name of names) {
+    for (const dependency in JSON.parse(read(`node_modules/${name}/package.json`)).dependencies) names.add(dependency);
+  }
+  return [...names].toSorted().map(describePackage);
 }
 
 /** @returns {Component[]} */
@@ -67,7 +80,7 @@ function listSiteAssets() {
 const PRODUCTS = new Map([
   // This feature includes `judge`, so it covers all modules of the site.
   ["site", () => formatNotices("Licences of the software in this site.", [...listRust(WASM, "external-catalog"), ...listSiteAssets()])],
-  ["package", () => formatNotices("Licences of the software in this package. For its page, see page/LICENSES.txt.", listRust(WASM, "npm"))],
+  ["package", () => formatNotices("Licences of the software in this package. For its page, see page/LICENSES.txt.", [...listRust(WASM, "npm"), ...listProgramLibraries()])],
   ["program", () => formatNotices("Licences of the software in this program.", listRust(hostTarget(), "default"))],
 ]);
 

@@ -15,7 +15,7 @@ test("every page of the manual is a topic", async () => {
   }
 });
 
-test("the usage names topics, a command keeps its help, and another name gets the list", () => {
+test("the usage names topics, a command keeps its help, and another name is an error that lists the topics", () => {
   const usage = run("help").stdout;
   const topics = [...usage.matchAll(/`npx wavetank (help \S+)`/g)];
   assert.deepEqual(topics.map(([, command]) => run(command).stdout[0]), ["#", "#", "#"]);
@@ -24,9 +24,8 @@ test("the usage names topics, a command keeps its help, and another name gets th
   assert.ok(both.startsWith(usage) && both.includes("\n# The built-in course"), both);
 
   const { status, stdout, stderr } = run("help ../README");
-  assert.equal(status, 0);
-  assert.match(stderr, /there is no command or topic/);
-  assert.match(stdout, /The topics are manual, explore, /);
+  assert.deepEqual([status, stdout], [2, ""]);
+  assert.match(stderr, /there is no command or topic[^]*The topics are manual, explore, /);
 });
 
 test("links, pictures, comments and blocks become plain text", async () => {

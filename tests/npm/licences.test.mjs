@@ -74,7 +74,7 @@ const PRODUCTS = {
     },
     absent: ["clap"],
   },
-  package: { listed: { "wasm-bindgen": MIT, dlmalloc: MIT }, absent: ["yew", "clap", "Pyodide"] },
+  package: { listed: { "wasm-bindgen": MIT, dlmalloc: MIT, send: MIT, "mime-db": MIT, ms: MIT }, absent: ["yew", "clap", "Pyodide"] },
   program: { listed: { clap: MIT, include_dir: MIT }, absent: ["wasm-bindgen", "dlmalloc", "Pyodide"] },
 };
 

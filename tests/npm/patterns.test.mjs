@@ -8,12 +8,15 @@ import { test } from "node:test";
 import { PACKAGE, installed } from "./lib.mjs";
 
 const FILES = ["José/b.md", "José/A.MD", "José/._b.md", "José/b.md~", "José/cmd", "w [1]/b.md", "w [1]/q (2).md"];
+/** `fs.glob` goes by the real system. */
+const IGNORES_CASE = ["win32", "darwin"].includes(process.platform);
 /** A pattern and its matches. Without any, it has to be named as a missing file. */
 const CASES = [
-  ["win32", "José\\*.md", ["José/A.MD", "José/b.md"]],
+  ["win32", "José\\*.md", [...(IGNORES_CASE ? ["José/A.MD"] : []), "José/b.md"]],
   ["win32", "José/.*", ["José/._b.md"]],
   ["win32", "*\\b.md", ["José/b.md", "w [1]/b.md"]],
   ["win32", "w [?]\\* (?).md", ["w [1]/q (2).md"]],
+  ["win32", "w [1]\\*(2).md", ["w [1]/q (2).md"]],
   ["win32", "none\\*.md", []],
   ["win32", "\\\\?\\C:\\none\\*.md", []],
   ["linux", "José/*.md", []],

@@ -7,6 +7,7 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { lookup } from "mime-types";
 import { call, harness, pauseAt, withLong } from "./lib.mjs";
 import { serve } from "./serve.mjs";
 
@@ -16,7 +17,6 @@ const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
 const blocks = (language) => [...read("../../docs/slides.md").matchAll(new RegExp(`^\`\`\`${language}\\n([^]*?)^\`\`\`$`, "gm"))].map(([, text]) => text);
 const [SCRIPT_SLIDE, FIGURE, SAVED] = blocks("html");
 const SLIDES = SCRIPT_SLIDE.replace(/<wavetank-run[^]*<\/wavetank-run>/, '<wavetank-run show="figure-8" step="1" style="height: 600px"></wavetank-run>');
-const TYPES = { css: "text/css", html: "text/html", js: "text/javascript", json: "application/json" };
 
 /** A tab with nothing stored, which may visit other hosts. */
 async function emptyTab(t) {
@@ -31,7 +31,7 @@ async function foreign(t, html, files = {}) {
   const host = createServer((request, response) => {
     const name = new URL(request.url, "http://127.0.0.1").pathname.slice(1) || "index.html";
     const found = { "index.html": index, ...files }[name] ?? (name.startsWith("reveal.js/") ? read(`node_modules/${name}`) : null);
-    response.writeHead(found === null ? 404 : 200, { "content-type": TYPES[name.split(".").pop()] ?? "text/plain" });
+    response.writeHead(found === null ? 404 : 200, { "content-type": lookup(name) || "text/plain" });
     response.end(found ?? "");
   });
   await new Promise((ready) => host.listen(0, "127.0.0.1", ready));
@@ -81,6 +81,12 @@ test("a saved run that is not there is named in a sentence", async (t) => {
   await page.route("**/my-run.wavetank.json", (route) => route.abort());
   await page.reload();
   await page.getByText("/my-run.wavetank.json cannot be fetched. Open this page through a web server").waitFor();
+});
+
+test("a script in Windows-1250 is refused with its name", async (t) => {
+  const html = SAVED.replace("my-run.wavetank.json", "city.txt");
+  const { page } = await foreign(t, html, { "city.txt": Buffer.from("city = \xA3\xF3d\x9F\n", "latin1") });
+  await page.getByText("/city.txt can't be read as text. Save it as UTF-8.").waitFor();
 });
 
 const onSlide = (page, index) => page.waitForFunction((h) => Reveal.getIndices().h === h, index);

@@ -1,11 +1,14 @@
 // Serves a folder as GitHub Pages does: at the root of a host or below it, compressed, and cached for ten minutes.
 // On its own: node serve.mjs FOLDER [BASE] [PORT]
 
+import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
-import { fileURLToPath } from "node:url";
+import { extname, join } from "node:path";
+import { contentType } from "mime-types";
 import xz from "xz-decompress";
-import { answerRequest } from "../../crates/js/npm/program/serve.js";
 import { zipped } from "./sizes.mjs";
+
+const NOT_FOUND = { status: 404, headers: { "content-type": "text/plain", "cache-control": "no-cache" }, body: "Not found.\n" };
 
 /** Has `convert(body)` work only when a file's body has changed. */
 function remember(convert) {
@@ -22,6 +25,18 @@ export const unpackXz = async (bytes) => Buffer.from(await new Response(new xz.X
 const compressOnce = remember(zipped);
 const unpackOnce = remember(unpackXz);
 
+/** The answer to a request for a file. A file server such as `send` streams it, but tests have to change and weigh the body. */
+async function answer(folder, url) {
+  const [path] = url.split("?");
+  const file = decodeURIComponent(path).replace(/\/$/, "/index.html");
+  if (/[/\\]\./.test(file)) return NOT_FOUND;
+  try {
+    return { status: 200, headers: { "content-type": contentType(extname(file)) || "application/octet-stream", "x-content-type-options": "nosniff" }, body: await readFile(join(folder, file)) };
+  } catch (error) {
+    return error.code === "EISDIR" ? { status: 301, headers: { location: `./${path.split("/").at(-1)}/${url.slice(path.length)}` }, body: "" } : NOT_FOUND;
+  }
+}
+
 /**
  * Serves `folder` at http://127.0.0.1:PORT and `base` (which starts and ends with `/`).
  * Gives the address, the list of answers so far ({ path, status, bytes } each, bytes as sent), and
@@ -33,7 +48,7 @@ export async function serve(folder, { base = "/", port = 0, compress = true, unp
   const server = createServer(async (request, response) => {
     const path = decodeURIComponent(new URL(request.url, "http://localhost").pathname);
     const file = request.url.slice(base.length - 1);
-    let { status, headers, body } = path.startsWith(base) ? await answerRequest(folder, file) : { status: 404, body: "Not found.\n" };
+    let { status, headers, body } = path.startsWith(base) ? await answer(folder, file) : NOT_FOUND;
     await intercept?.(path, body, response);
     if (response.headersSent) return;
     if (status === 200) headers["cache-control"] = "max-age=600";
@@ -58,7 +73,7 @@ export async function serve(folder, { base = "/", port = 0, compress = true, unp
   return { url, answers, close };
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   const [folder = "dist", base = "/", port = "8080"] = process.argv.slice(2);
   const { url } = await serve(folder, { base, port: Number(port) });
   console.log(`${folder} at ${url}`);

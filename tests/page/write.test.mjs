@@ -178,7 +178,13 @@ test("a file is downloaded as it is, and opened as editors save it", async (t) =
     await page.locator("#code-file").setInputFiles(upload("Server.MJS", bytes));
     await shows(page, code);
   }
-  for (const [file, why] of [[upload("server.go", "a"), /runs Python/], [upload("big.py", "#".repeat(1e6)), /big\.py was not opened/]]) {
+  const refusals = [
+    [upload("server.go", "a"), /runs Python/],
+    [upload("big.py", "#".repeat(1e6)), /big\.py was not opened/],
+    // “city = Łódź” in Windows-1250.
+    [upload("city.mjs", Buffer.from("// city = \xA3\xF3d\x9F\n", "latin1")), /city\.mjs was not opened.*UTF-8/],
+  ];
+  for (const [file, why] of refusals) {
     await page.locator("#code-file").setInputFiles(file);
     await page.getByText(why).first().waitFor();
     assert.equal(await editor(page).inputValue(), code);

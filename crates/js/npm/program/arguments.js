@@ -1,8 +1,8 @@
 // Parses the command line, and says what is wrong with it.
 
+import { globSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { Mistake } from "./mistake.js";
-import { expandPattern } from "./patterns.js";
 
 export const USAGE = `Usage:
   wavetank [--port N]
@@ -95,6 +95,17 @@ export function parseOptions(args) {
 }
 
 /**
+ * The shells of Windows leave `*` and `?` to the program. A pattern without matches stays as it is, so that the error names it.
+ * @param {string} argument
+ */
+function expandPattern(argument) {
+  if (process.platform !== "win32" || !/[*?]/.test(argument)) return [argument];
+  // Unless its brackets are escaped, `*(1).json` doesn't find a second download, and `week [1]\*.md` finds nothing.
+  const matches = globSync(argument.replaceAll(/[[(]/g, "[$&]")).toSorted();
+  return matches.length > 0 ? matches : [argument];
+}
+
+/**
  * Returns the command and its paths. Fails unless it takes those paths and options.
  * @param {ReturnType<typeof parseOptions>} parsed
  */
@@ -108,7 +119,7 @@ export function parseCommand({ positionals, values }) {
   const unknown = Object.keys(values).find((option) => !syntax.options.includes(option));
   if (unknown) throw usageError(`\`${command}\` has no option --${unknown}`);
 
-  const paths = positionals.slice(length).flatMap((path) => expandPattern(path));
+  const paths = positionals.slice(length).flatMap(expandPattern);
   if (syntax.needs && paths.length === 0) throw usageError(`\`${command}\` needs a ${syntax.needs}`);
   if (paths.length > syntax.pathsMax) throw usageError(`\`${paths[syntax.pathsMax]}\` is one argument too many for \`${command}\``);
   return { command, paths };

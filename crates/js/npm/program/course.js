@@ -2,12 +2,13 @@
 
 import { basename, join, posix, resolve } from "node:path";
 import { deflateSync } from "node:zlib";
-import { DecisionFile, checkExperiment, checkLesson, readLink, readOutline, readProse, readScript, readText } from "../core.js";
+import { DecisionFile, checkExperiment, checkLesson, readLink, readOutline, readProse, readScript } from "../core.js";
 import { Simulation } from "../node.js";
 import { Attachments, hasSolutions } from "./attachments.js";
 import { Mistake } from "./mistake.js";
 import { createProgressPrinter } from "./progress.js";
 import { findLessonLine, isReading, withoutComments } from "./readings.js";
+import { COURSE_BYTES_MAX, decode, tryDecode } from "./text.js";
 
 /**
  * @typedef {import("../core.js").OutlineItem} OutlineItem
@@ -26,7 +27,7 @@ const ALL_STAGES = "1-7";
 const IDLE_MARKER = "This marker has no effect here. Put “(assignment)” at the end of each lesson's own line, as in “- week1.md (assignment)”.";
 const GUESSED_MARKER = "This is taken to mark an assignment, whose solutions are kept back. Write “(assignment)” at the end of each lesson's own line, and other words apart from it.";
 const DOUBTFUL_ITEM = "This bullet is shown as text, since it is not the name of a file or a lesson. To put words after an item, write it as a link: “- [Notes](notes.md), part 1”.";
-const TEXT_MAX = 16_000_000;
+const UNREADABLE_TEXT = "This file can't be read as text, so it is published as it is. If it is a script, save it as UTF-8.";
 
 /**
  * @param {string} path
@@ -161,7 +162,7 @@ export class Course {
   #isReading({ kind, target, isAssignment }) {
     if (kind !== "lesson" || isAssignment || !this.#folder.has(OUTLINE)) return false;
     const files = this.#listTranslations(target).map((path) => this.#folder.read(path));
-    return files.length > 0 && files.every((bytes) => isReading(bytes, readText(bytes, TEXT_MAX) ?? ""));
+    return files.length > 0 && files.every(isReading);
   }
 
   #noteLeftOut() {
@@ -214,9 +215,7 @@ export class Course {
 
   /** @param {string} path */
   #text(path) {
-    const text = readText(this.#folder.read(path), TEXT_MAX);
-    if (text === undefined) throw new Mistake(`${join(this.#folder.root, path)} is no text of at most ${TEXT_MAX / 1e6} MB.`);
-    return text;
+    return decode(join(this.#folder.root, path), this.#folder.read(path), COURSE_BYTES_MAX);
   }
 
   /**
@@ -341,7 +340,9 @@ export class Course {
    * @param {string} path
    */
   #isScript(path) {
-    const text = /\.txt$/i.test(path) ? readText(this.#folder.read(path), TEXT_MAX) : undefined;
+    if (!/\.txt$/i.test(path)) return false;
+    const text = tryDecode(this.#folder.read(path));
+    if (text === undefined) this.#warn(path, 1, UNREADABLE_TEXT);
     const script = text && readScript(text);
     if (!script) return false;
     if (script.failure) this.#warn(path, script.failure[0], `The script stops here: ${script.failure[1]}`);
@@ -443,7 +444,7 @@ export class Course {
    * @param {string} path
    */
   #explainLesson(path) {
-    const text = readText(this.#folder.read(path), TEXT_MAX) ?? "";
+    const text = tryDecode(this.#folder.read(path)) ?? "";
     const line = /^minutes:/im.test(text) ? 0 : findLessonLine(text);
     if (line > 0) this.#warn(path, line, "This line looks like a part of a lesson, so the file is checked as one. If it is a reading, reword the line.");
   }

@@ -1,16 +1,13 @@
 // The commands `lesson check`, `list`, `export` and `par`.
 
 import { existsSync, readFileSync, statSync } from "node:fs";
-import { fileURLToPath } from "node:url";
-import { checkLesson, describeStates, findPar, readText } from "../core.js";
+import { join } from "node:path";
+import { checkLesson, describeStates, findPar } from "../core.js";
 import { Mistake } from "./mistake.js";
 import { createProgressPrinter } from "./progress.js";
 import { print, printLine } from "./terminal.js";
-// It loads the simulator.
-// oxlint-disable-next-line import/no-unassigned-import
-import "../node.js";
+import { decode, tryDecode } from "./text.js";
 
-const TEXT_MAX = 100_000;
 /** The flags of `lesson par`, with the range of each. */
 const LIMITS = { max: [0, 1_000_000], terms: [1, 1000], logs: [0, 1000], restarts: [0, 255], messages: [0, 255] };
 
@@ -23,7 +20,7 @@ export const isFile = (path) => existsSync(path) && !statSync(path).isDirectory(
  */
 export function findBuiltIn(name) {
   if (!/^[\w-]+$/.test(name)) return undefined;
-  const file = fileURLToPath(new URL(`../page/lessons/en/${name}.md`, import.meta.url));
+  const file = join(import.meta.dirname, `../page/lessons/en/${name}.md`);
   return existsSync(file) ? file : undefined;
 }
 
@@ -36,13 +33,6 @@ export function readLesson(name) {
   const file = isFile(name) ? name : findBuiltIn(name);
   if (file === undefined) throw new Mistake(`${name}: there is no such file, and no such built-in lesson. \`wavetank lesson list\` names them.`);
   return readFileSync(file);
-}
-
-/** @param {string} name */
-function readLessonText(name) {
-  const text = readText(readLesson(name), TEXT_MAX);
-  if (text === undefined) throw new Mistake(`${name} is no text of at most ${TEXT_MAX} bytes.`);
-  return text;
 }
 
 export function listLessons() {
@@ -67,7 +57,7 @@ export function printPar(name, flags) {
     }
   }
 
-  const lesson = readLessonText(name);
+  const lesson = decode(name, readLesson(name));
   let found;
   try {
     found = findPar(lesson, JSON.stringify(limits));
@@ -98,7 +88,7 @@ export function checkLessons(names, withStates) {
     }
 
     const { flaws, warnings, key } = checkLesson(bytes, false, createProgressPrinter(name));
-    print(key + (withStates ? describeStates(readText(bytes, TEXT_MAX) ?? "") : ""));
+    print(key + (withStates ? describeStates(tryDecode(bytes) ?? "") : ""));
     for (const [line, sentence] of warnings) printLine(`${name}:${line}: warning: ${sentence}`);
     printLine(flaws.map(([line, sentence]) => `${name}:${line}: ${sentence}`).join("\n") || `${name}: good`);
     areGood &&= flaws.length === 0;
@@ -114,7 +104,7 @@ export function checkLessons(names, withStates) {
  */
 export function exportLesson(name, isAssignment) {
   if (!isAssignment) {
-    print(readLessonText(name));
+    print(decode(name, readLesson(name)));
     return;
   }
   const { flaws, text } = checkLesson(readLesson(name), true, createProgressPrinter(name));

@@ -2,15 +2,14 @@
 // The program `wavetank` of the npm package: it serves the page, plays a script, makes a teacher's course into a site, and grades a class.
 
 import { readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import { USAGE, parseCommand, parseOptions, usageError } from "./arguments.js";
 import { listTopics, renderTopic, wrap } from "./help.js";
 import { Mistake } from "./mistake.js";
-import { serve } from "./serve.js";
 import { handleStreamErrors, printLine, reportError } from "./terminal.js";
 
-const PAGE = fileURLToPath(new URL("../page", import.meta.url));
+const PAGE = join(import.meta.dirname, "../page");
 
 /** How much a function of the simulator runs before V8 optimises it. With Node 20's default, optimising takes most of a short command's time. */
 const TIERING_BUDGET = 200_000_000;
@@ -36,15 +35,15 @@ async function course(folder, out) {
 
 /** @param {string} name A command, or a page of the manual. */
 function help(name = "help") {
-  const usage = `${USAGE}\n\n${wrap(`The topics are ${listTopics()}.`)}`;
+  const topics = wrap(`The topics are ${listTopics()}.`);
+  const usage = `${USAGE}\n\n${topics}`;
   // This is the name of both.
   if (name === "course") return `${usage}\n\nThe manual has a page of the same name:\n\n${renderTopic(name)}`;
   if (["serve", "run", "lesson", "grade", "help"].includes(name)) return usage;
 
   const page = renderTopic(name);
-  // In released versions, `help` succeeds with any name.
-  if (page === undefined) console.error(`wavetank: there is no command or topic ‘${name}’.`);
-  return page ?? usage;
+  if (page === undefined) throw new Mistake(`there is no command or topic ‘${name}’.\n\n${topics}`);
+  return page;
 }
 
 /**
@@ -53,6 +52,7 @@ function help(name = "help") {
  */
 async function run({ command, paths }, values) {
   if (command === "serve") {
+    const { serve } = await import("./serve.js");
     printLine(`Wavetank is at ${await serve(paths[0] ?? PAGE, PAGE, values.port)} until Ctrl-C.`);
   } else if (command === "course") {
     await course(paths[0], values.out ?? "site");

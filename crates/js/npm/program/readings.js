@@ -1,6 +1,7 @@
 // Tells a teacher's notes from a lesson. Notes are published as they are, so a file that may be a lesson is one.
 
 import { hasSolutions } from "./attachments.js";
+import { tryDecode } from "./text.js";
 
 /** Lines that only a lesson has, also a draft or one that an editor has mangled. Notes often say “Goal:”. */
 const LESSON_LINES = [
@@ -21,9 +22,11 @@ export const findLessonLine = (text) => text.split(/\r\n?|\n/).findIndex((line) 
 /**
  * An empty file is no reading, since it may be a lesson that is being saved.
  * @param {Buffer} bytes
- * @param {string} text The same, decoded.
  */
-export const isReading = (bytes, text) => text.trim() !== "" && findLessonLine(text) === 0 && !hasSolutions(bytes);
+export function isReading(bytes) {
+  const text = tryDecode(bytes) ?? "";
+  return text.trim() !== "" && findLessonLine(text) === 0 && !hasSolutions(bytes);
+}
 
 /**
  * The text that students get, without the teacher's comments. Its lines keep their numbers.

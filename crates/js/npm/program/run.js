@@ -1,15 +1,12 @@
 // The command `run`: plays a file of commands, and tells its story.
 
 import { existsSync, readFileSync } from "node:fs";
-import { listPresets, playScript, readText } from "../core.js";
+import { listPresets, playScript } from "../core.js";
 import { Mistake } from "./mistake.js";
 import { isSameFile, writeOutput } from "./output_file.js";
 import { print } from "./terminal.js";
-// It loads the simulator.
-// oxlint-disable-next-line import/no-unassigned-import
-import "../node.js";
+import { decode } from "./text.js";
 
-const TEXT_MAX = 100_000;
 const SERVERS_MAX = 9n;
 const SEED_MAX = 2n ** 64n - 1n;
 
@@ -46,8 +43,7 @@ function readScript(path) {
   if (path !== "-" && !existsSync(path)) {
     throw new Mistake(`${path}: there is no such file. To see a built-in example, open Examples on the page, or use the native program.`);
   }
-  const text = readText(readFileSync(path === "-" ? 0 : path), TEXT_MAX);
-  if (text === undefined) throw new Mistake(`${path} is no text of at most ${TEXT_MAX} bytes.`);
+  const text = decode(path, readFileSync(path === "-" ? 0 : path));
   // As in the native program, a file that begins like JSON is a saved run.
   if (/^\s*[{[]/.test(text)) throw new Mistake(`${path} is no file of commands. The page and the native program open saved runs.`);
   return text;
