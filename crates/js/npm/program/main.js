@@ -11,7 +11,7 @@ import { handleStreamErrors, printLine, reportError } from "./terminal.js";
 
 const PAGE = join(import.meta.dirname, "../page");
 
-/** How much a function of the simulator runs before V8 optimises it. With Node 20's default, optimising takes most of a short command's time. */
+/** How much a function of the simulator runs before V8 optimises it. With the default, a short command takes twice as long. */
 const TIERING_BUDGET = 200_000_000;
 
 /**
