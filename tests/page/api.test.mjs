@@ -67,6 +67,7 @@ test("what can't be done is an error with a code and a sentence, and changes not
     ["do", ["heal"], "REFUSED", /Nothing was done: /],
     ["do", [7], "BAD_ARGUMENT", /pass the name of an action/],
     ["speed", [1e9], "BAD_ARGUMENT", /number from/],
+    ["script", [7], "BAD_ARGUMENT", /text/],
   ];
   for (const [name, values, code, message] of table) {
     const error = await failure(page, name, ...values);
@@ -111,6 +112,29 @@ test("a program lists what can be done, and does it by name", async (t) => {
   assert.equal((await call(page, "state")).servers[1].up, false);
   await call(page, "do", "share");
   await page.getByRole("dialog", { name: "Share" }).waitFor();
+});
+
+test("commands act on the link or the server that they name", async (t) => {
+  const page = await reuse(t);
+  await elect(page);
+  const countCuts = async () => Object.values((await call(page, "state")).cuts).flat().length;
+  await call(page, "do", "cut-link S1 S2");
+  assert.equal(await countCuts(), 2);
+  await call(page, "do", "mend-link S1 S2");
+  assert.equal(await countCuts(), 0);
+
+  for (const command of ["write-here S2", "read-here S3", "read-memory S1"]) await call(page, "do", command);
+  const requests = (await call(page, "recording")).actions.flatMap(({ action }) => action.submit ?? []);
+  const described = requests.map(({ client, op, mode }) => [client, ...Object.keys(op), mode === "local"]);
+  assert.deepEqual(described, [["C12", "put", false], ["C13", "get", false], ["C11", "get", true]]);
+});
+
+test("close-panel closes the tools, as Esc does", async (t) => {
+  const page = await open(t);
+  const areOpen = () => page.locator("[data-do=tools]").getAttribute("aria-pressed");
+  assert.equal(await areOpen(), "true");
+  await call(page, "do", "close-panel");
+  assert.equal(await areOpen(), "false");
 });
 
 test("an address may ask for something to be done, once", async (t) => {
