@@ -40,8 +40,8 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          # Built on Debian 12, the oldest that Rust has an image for, so that the program runs with glibc 2.36 and later.
-          - { os: ubuntu-24.04, name: linux-x86_64, file: wavetank, container: "rust:1.100.1-bookworm" }
+          # Built on Debian 11, so that the program runs with glibc 2.31 and later. The image's rustup installs our Rust.
+          - { os: ubuntu-24.04, name: linux-x86_64, file: wavetank, container: "rust:1-bullseye" }
           - { os: macos-26, name: macos-arm64, file: wavetank }
           - { os: windows-2025, name: windows-x86_64, file: wavetank.exe }
     runs-on: ${{ matrix.os }}

@@ -113,13 +113,14 @@ test("no link publishes a lesson's solutions, or a file outside the folder", (t)
   const copies = ["quiz.txt", "quiz.md.bak", "quiz.md~", "copy.MD", "copy.json", "copy.wavetank.json", "copy.svg", "deck/key.txt"];
   for (const name of ["quiz.md", "quiz.zh.md", ...copies]) place.write(`c/${name}`, LESSON);
   place.write("c/wide.txt", Buffer.from(`\u{FEFF}${LESSON}`, "utf16le"));
+  place.write("c/unmarked.txt", Buffer.from(LESSON, "utf16le"));
   place.write("c/western.txt", Buffer.from(`Café\n${LESSON}`, "latin1"));
   place.write("c/draft.txt", LESSON.slice(LESSON.indexOf("ask:")));
   for (const path of ["marks.csv", "c/.private", "c/deck/index.html", "c/loop/index.html", "c/index.html"]) place.write(path, "private");
   const symlinks = { "alias.pdf": "c/quiz.md", "outside.csv": "marks.csv", "shown.txt": "c/.private", up: ".", "loop/again": "c/loop" };
   for (const [name, target] of Object.entries(symlinks)) symlinkSync(at(target), at(`c/${name}`));
 
-  const others = ["QUIZ.md", "quiz.zh.md", "quiz.md/", "course.md", "wide.txt", "western.txt", "draft.txt", "alias.pdf", "outside.csv", "shown.txt", ".private", "up/marks.csv", "../marks.csv", "%2e%2e%2fmarks.csv", "deck/", "loop/", "./"];
+  const others = ["QUIZ.md", "quiz.zh.md", "quiz.md/", "course.md", "wide.txt", "unmarked.txt", "western.txt", "draft.txt", "alias.pdf", "outside.csv", "shown.txt", ".private", "up/marks.csv", "../marks.csv", "%2e%2e%2fmarks.csv", "deck/", "loop/", "./"];
   const refused = [...copies, ...others];
   const links = [...refused, "quiz.md", "./quiz.md", "qui%7A%2Emd", "?lesson=course/quiz.md"].map((address) => `[a](${address})\n`).join("");
   const said = publish({ "c/course.md": `${links}- quiz.md (assignment)\n` });

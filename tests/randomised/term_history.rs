@@ -11,7 +11,7 @@ use wavetank::raft::{Guard, GuardObserver, Index, RoleName, Rule, Rules, ServerI
 use wavetank::sim::{
     Action, Event, RequestOutcome, Setup, SimOptions, StepFactsForChecker, World, WorldObserver,
 };
-use wavetank::timeline::tape::{
+use wavetank::timeline::term_history::{
     NotableEventKind, ServerProcessStatus, ServerStatusRoleTerm, TermHistory, TermHistoryEvent,
 };
 use wavetank::timeline::{Run, SeriesPoint};

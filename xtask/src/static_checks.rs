@@ -138,7 +138,17 @@ fn clippy_native() -> TaskResult {
 /// `cargo test --target wasm32-unknown-unknown` compiles.
 fn clippy_wasm() -> TaskResult {
     let mut clippy = cargo();
-    clippy.args(["clippy", "--all-targets", "--features", "page,npm", "--target", setup::WASM]);
+    clippy.args([
+        "clippy",
+        "--features",
+        "page,npm",
+        "--target",
+        setup::WASM,
+        "--lib",
+        "--tests",
+        "--examples",
+    ]);
+    clippy.args(["--bin=page", "--bin=jobs", "--bin=judge", "--bin=trials", "--bin=wavetank"]);
     run(clippy.args(["--", "-D", "warnings"]))
 }
 

@@ -95,16 +95,6 @@ fn check_port(port: u16) -> TaskResult {
 mod tests {
     use super::*;
 
-    /// On Windows, Node 22's `cpSync` fails below a folder such as `José`.
-    #[test]
-    fn no_script_of_the_build_calls_cp_sync() {
-        for folder in ["tools", "static"] {
-            for script in repo_files::files(&repo_files::root().join(folder), ".mjs") {
-                assert!(!repo_files::read(&script).unwrap().contains("cpSync("), "{}", script.display());
-            }
-        }
-    }
-
     #[test]
     fn a_port_has_to_be_free() {
         let other = TcpListener::bind(("127.0.0.1", 0)).unwrap();

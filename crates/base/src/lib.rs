@@ -1,4 +1,4 @@
-//! Utilities for all of Wavetank's crates that know nothing of Raft: small [`collections`], translated
+//! Utilities for all of Wavetank's crates that know nothing of Raft: sorts for [`collections`], translated
 //! messages ([`i18n`]), and [`file_type`] detection.
 //!
 //! ```

@@ -7,14 +7,21 @@ use crate::raft::{Rule, Rules};
 /// An option or a fault that not every search or fuzzed run has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RuleNeed {
+    /// Timers that run out on their own.
     Timers,
+    /// Crashes that leave a write half finished.
     TornWrites,
+    /// Disks that are wiped.
     LostDisks,
     /// An option, by its name.
     Extension(&'static str),
+    /// Leadership transfers.
     Transfers,
+    /// Servers that are added or removed.
     MembershipChanges,
+    /// Log compaction.
     Snapshots,
+    /// Clients that read.
     Reads,
 }
 

@@ -495,7 +495,7 @@ mod tests {
     #[test]
     fn every_command_has_a_name_of_its_own() {
         let names: Vec<&str> = all().map(|command| command.name).collect();
-        let different = wavetank_base::collections::Set::from_iter(names.iter().copied());
+        let different = std::collections::BTreeSet::from_iter(names.iter().copied());
         assert_eq!(names.len(), different.len());
         assert!(names.iter().all(|name| !name.is_empty() && !name.contains([' ', ':'])), "{names:?}");
     }

@@ -111,7 +111,7 @@ impl LeaderState {
         for (slot, id) in ServerId::first(self.progress.len() as u8).enumerate() {
             renamed.progress[names(id).slot()] = self.progress[slot];
         }
-        renamed.sending = crate::collections::Map::from_iter(
+        renamed.sending = std::collections::BTreeMap::from_iter(
             self.sending.iter().map(|(&id, snapshot)| (names(id), snapshot.clone())),
         );
         renamed.heard = self.heard.iter().map(names).collect();

@@ -99,4 +99,4 @@ pub use types::{
     HeartbeatRound, Index, MAX_SERVERS, ReadId, ReadMode, ServerId, ServerSet, Term, Timer, WriteToken,
 };
 
-use wavetank_base::{collections, i18n, spelling};
+use wavetank_base::{i18n, spelling};

@@ -3,8 +3,8 @@
 use super::config::ConfigChange;
 use super::snapshots::Snapshot;
 use super::types::{HeartbeatRound, Index, MAX_SERVERS, ReadId, ReadMode, ServerId, ServerSet, Term};
-use crate::collections::Map;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// A server's role, with the state that exists only in that role.
@@ -71,7 +71,7 @@ pub struct LeaderState {
     pub progress: [FollowerProgress; MAX_SERVERS as usize],
     /// The snapshot being sent to each follower. It stays the same even if the leader takes a newer one
     /// meanwhile.
-    pub sending: Map<ServerId, Arc<Snapshot>>,
+    pub sending: BTreeMap<ServerId, Arc<Snapshot>>,
     /// The servers that have replied since the last quorum check (D6.2).
     pub heard: ServerSet,
     /// Whether the CheckQuorum timer is running.

@@ -37,6 +37,8 @@
 //! A command is identified by its index, its term, and which of that term's leaders accepted it, so that two
 //! leaders of one term accept different commands. Servers see only the term.
 
+#![allow(missing_docs, reason = "its names are those of Figure 2, and only tests use it")]
+
 mod property;
 mod rule_switches;
 mod search;

@@ -2,21 +2,22 @@
 
 use std::path::Path;
 use std::process::ExitCode;
-use wavetank::check::Checker;
-use wavetank::explore::{Plan, STORM_US, weather};
+use wavetank::check::PropertyChecker;
+use wavetank::explore::{FAULT_DURATION_US, FuzzFeatureSet, inject_faults};
 use wavetank::raft::Rules;
 use wavetank::sim::World;
-use wavetank::timeline::{Recording, Start, moment};
+use wavetank::timeline::{Recording, StartState, moment};
 
 /// Writes `count` recordings into a folder, one for each seed from 0.
 pub fn write_recordings(folder: &Path, count: u64) -> ExitCode {
     std::fs::create_dir_all(folder).expect("the folder can be made");
     for seed in 0..count {
-        let (setup, actions) = Plan::All.draw(seed, 0, STORM_US, Rules::ALL_ON, |_| {});
+        let (setup, actions) = FuzzFeatureSet::All.sample(seed, 0, FAULT_DURATION_US, Rules::ALL_ON, |_| {});
         let mut world = World::new(&setup);
-        let mut checker = Checker::new(&world);
-        let actions = weather(&mut world, actions, STORM_US, &mut checker);
-        let recording = Recording { actions, end: moment(&world), ..Recording::new(setup, Start::Empty) };
+        let mut checker = PropertyChecker::new(&world);
+        let actions = inject_faults(&mut world, actions, FAULT_DURATION_US, &mut checker);
+        let recording =
+            Recording { actions, end: moment(&world), ..Recording::new(setup, StartState::Empty) };
         std::fs::write(folder.join(format!("{seed:04}.json")), recording.to_json())
             .expect("a recording can be written");
     }

@@ -10,12 +10,12 @@ use cpu_time::measure_seconds;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Instant;
-use wavetank::check::Checker;
+use wavetank::check::PropertyChecker;
 use wavetank::check::goal::Goal;
-use wavetank::explore::{Grain, Search, search};
+use wavetank::explore::{SearchConfig, SearchStepGranularity, search};
 use wavetank::raft::Unobserved;
-use wavetank::sim::{Options, Setup, World};
-use wavetank::timeline::{Actor, Recording, Run, Start, Target, Timeline};
+use wavetank::sim::{Setup, SimOptions, World};
+use wavetank::timeline::{Recording, Run, RunDriver, SeekTarget, StartState, Timeline};
 
 const USAGE: &str = "\
 usage: builds MEASUREMENT [SEED]
@@ -59,7 +59,7 @@ fn main() -> ExitCode {
 }
 
 fn setup(workload_every_us: u64, seed: u64) -> Setup {
-    Setup { options: Options { workload_every_us, ..Options::raftscope() }, ..Setup::new(5, seed) }
+    Setup { options: SimOptions { workload_every_us, ..SimOptions::raftscope() }, ..Setup::new(5, seed) }
 }
 
 /// The recordings of a folder, by name.
@@ -97,7 +97,7 @@ fn replayed(folder: &str, replay: impl Fn(&Recording)) -> f64 {
 /// Replays a recording with the property checker, but without a trace.
 fn checked(recording: &Recording) {
     let mut world = World::new(&recording.setup);
-    let mut checker = Checker::new(&world);
+    let mut checker = PropertyChecker::new(&world);
     for stamped in &recording.actions {
         go_to((stamped.when.at_us, stamped.when.k), &mut world, &mut checker);
         let _ = world.act(&stamped.action, &mut checker);
@@ -106,7 +106,7 @@ fn checked(recording: &Recording) {
 }
 
 /// Runs all events before the given moment.
-fn go_to((at_us, k): (u64, u32), world: &mut World, checker: &mut Checker) {
+fn go_to((at_us, k): (u64, u32), world: &mut World, checker: &mut PropertyChecker) {
     if at_us > world.now_us() {
         world.run_until(at_us - 1, checker);
     }
@@ -132,7 +132,11 @@ fn traced(setup: &Setup) -> f64 {
 /// Returns the distinct states per wall-clock second of an exhaustive search of Figure 2 within small bounds.
 fn states(threads: usize) -> f64 {
     let goal: Goal = "violated".parse().expect("it is a goal");
-    let within = Search { threads, states_max: 2_000_000, ..Search::new(3, Grain::Gesture, goal) };
+    let within = SearchConfig {
+        threads,
+        states_max: 2_000_000,
+        ..SearchConfig::new(3, SearchStepGranularity::Gesture, goal)
+    };
     let start = Instant::now();
     let states = search(&within, |_| true).progress.states;
     states as f64 / start.elapsed().as_secs_f64()
@@ -140,13 +144,13 @@ fn states(threads: usize) -> f64 {
 
 fn seek() -> f64 {
     const SEEKS: u64 = 300;
-    let mut timeline = Timeline::new(&setup(100_000, 1), Start::Empty).expect("the setup makes a run");
+    let mut timeline = Timeline::new(&setup(100_000, 1), StartState::Empty).expect("the setup makes a run");
     timeline.run_until(3_600_000_000);
     let events = timeline.events_known();
     let mut times: Vec<f64> = Vec::new();
     for n in 0..SEEKS {
         let to = n.wrapping_mul(0x9e37_79b9_7f4a_7c15) % events;
-        times.push(1e3 * measure_seconds(|| while !timeline.seek(Target::Events(to), u64::MAX / 2) {}));
+        times.push(1e3 * measure_seconds(|| while !timeline.seek(SeekTarget::Events(to), u64::MAX / 2) {}));
     }
     times.sort_by(f64::total_cmp);
     times[times.len() * 95 / 100]

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use wavetank::kv::Op;
 use wavetank::layout::diagram::{EntryLifecycleEventKind as Step, *};
 use wavetank::raft::{Index, MessageBody};
-use wavetank::sim::{Action, ClientId, Event, EventKind, PacketContent, PacketName, Seed, Setup, chaos};
+use wavetank::sim::{Action, ClientId, Event, EventKind, PacketContent, PacketName, Seed, chaos};
 use wavetank::timeline::Run;
 
 /// Returns a run with random faults.

@@ -12,7 +12,7 @@ use wavetank::layout::term_history::{
 };
 use wavetank::raft::{Guard, GuardObserver, RoleName, Rules, ServerSet};
 use wavetank::sim::{Event, StepFactsForChecker, World, WorldObserver};
-use wavetank::timeline::tape::{NotableEventKind, ServerProcessStatus, TermHistory};
+use wavetank::timeline::term_history::{NotableEventKind, ServerProcessStatus, TermHistory};
 
 struct TermHistoryObserver(PropertyChecker, TermHistory);
 

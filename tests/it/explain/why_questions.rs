@@ -9,7 +9,7 @@ use crate::common;
 mod rare_states;
 
 use common::{s, settle, state_with, without};
-use wavetank::collections::Map;
+use std::collections::BTreeMap;
 use wavetank::kv::Op;
 use wavetank::raft::{ConfigChange, Index, Rule, ServerId, ServerSet, Term, Timer};
 use wavetank::sim::{Action, ClientId, PacketName, Setup, SimOptions};
@@ -531,7 +531,7 @@ fn the_states_are_there_for_the_tests_of_the_page() {
 
 #[test]
 fn every_question_is_asked_in_three_states_at_least() {
-    let mut asked: Map<&str, usize> = Map::new();
+    let mut asked: BTreeMap<&str, usize> = BTreeMap::new();
     for (_, _, questions) in cases() {
         let mut names: Vec<&str> = questions.iter().map(|question| question.name()).collect();
         names.sort_unstable();

@@ -137,10 +137,6 @@ fn what_was_written_by_nobody_who_knows_the_run_does_no_harm() {
     assert_eq!(journal(crash(u64::MAX / 2000, 1)).applied_to(stored()), None, "longer than a run can be");
 }
 
-fn touched() -> SavedRunMetadata {
-    SavedRunMetadata { actions: 1, branches: 1, bytes: 1000, ..SavedRunMetadata::default() }
-}
-
 #[test]
 fn a_copy_has_a_name_of_its_own() {
     assert_eq!(name_of_copy("Split", &[]), "Split (copy)");

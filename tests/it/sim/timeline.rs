@@ -6,7 +6,7 @@ use crate::common::seeking;
 use seeking::{SeekComparisonCounts, seek_everywhere};
 use wavetank::raft::{Rule, Rules, ServerId};
 use wavetank::sim::{Action, EventKind, Setup, SimOptions};
-use wavetank::timeline::tape::NotableEventKind;
+use wavetank::timeline::term_history::NotableEventKind;
 use wavetank::timeline::{
     BRANCHES_MAX, Branch, BranchId, Caption, JumpEventKind, ReplayDivergenceRange, ReplayMatchStatus,
     RunDocument, RunDriver, SeekTarget, StartState, Timeline,

@@ -368,13 +368,12 @@ fn votes(
         ensure(was == role, || format!("it was {was:?}"))?;
         (have, again) = (granted, copies);
         let new = match moment.arrived() {
-            Some(message) => Some(message.from).filter(|_| {
-                matches!(
-                    message.body,
-                    MessageBody::RequestVoteReply { granted: true, .. }
-                        | MessageBody::PreVoteReply { granted: true, .. }
-                )
-            }),
+            Some(message) => matches!(
+                message.body,
+                MessageBody::RequestVoteReply { granted: true, .. }
+                    | MessageBody::PreVoteReply { granted: true, .. }
+            )
+            .then_some(message.from),
             None => Some(candidate),
         };
         again += u32::from(new.is_some_and(|new| have.contains(new)));

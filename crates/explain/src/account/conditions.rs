@@ -55,7 +55,10 @@ pub enum ClusterProgressObstacle {
         term: Term,
     },
     /// A candidate reaches no majority. That blocks nobody else, so only the story tells it.
-    CannotWin { candidate: ServerId },
+    CannotWin {
+        /// The server that keeps starting elections.
+        candidate: ServerId,
+    },
 }
 
 /// Returns all that holds of the cluster, the most important first.

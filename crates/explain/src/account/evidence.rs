@@ -2,10 +2,10 @@
 //! less, and then answers so that nothing is called impossible.
 
 use super::cluster::Cluster;
-use crate::collections::Map;
 use crate::raft::quorum::is_quorum;
 use crate::raft::{Index, Message, MessageBody, Payload, Role, RoleName, Rules, ServerId, ServerSet};
 use crate::sim::{ClientId, Endpoint, Event, PacketContent, World};
+use std::collections::BTreeMap;
 
 pub trait Evidence {
     /// With a rule off, a minority may elect and commit.
@@ -89,7 +89,7 @@ fn may_count(message: &Message) -> bool {
 pub(super) struct SinceFault {
     candidates: ServerSet,
     /// Each leader's latest append of a user's command.
-    pub(super) writes: Map<ServerId, Index>,
+    pub(super) writes: BTreeMap<ServerId, Index>,
 }
 
 impl SinceFault {

@@ -4,11 +4,11 @@ use super::cluster::Cluster;
 use super::deed::{Deed, Replication};
 use super::open_issue::{EntryId, OpenIssue, find_open_issue};
 use super::requests::{SEARCHED_MAX, find_committed, find_last_change, find_request, is_write};
-use crate::collections::Set;
 use crate::kv::Op;
 use crate::raft::{Index, RoleName, ServerId, ServerSet, Term};
 use crate::sim::{Action, ClientId, Event, EventId, EventKind, RequestOutcome};
 use crate::timeline::Run;
+use std::collections::BTreeSet;
 
 /// A cluster that cannot settle is at rest after this many of its longest election timeouts without news.
 const QUIET_TIMEOUTS: u64 = 2;
@@ -44,7 +44,7 @@ pub(super) struct Scene {
     has_repaired: bool,
     overwritten: Option<EntryId>,
     /// The clients whose requests have not ended.
-    waiting: Set<ClientId>,
+    waiting: BTreeSet<ClientId>,
     /// A cluster with background clients never rests.
     has_workload: bool,
     /// The latest event that is told and would not recur at rest, and its time.

@@ -12,14 +12,13 @@ use super::requests::{find_request, identify_entry, identify_request};
 use super::round::Topic;
 use super::scene::Scene;
 use super::soundness::voids_guarantees;
-use crate::collections::{Map, Set};
 use crate::raft::{Guard, Index, MessageBody, RoleName, ServerId, Term, Timer};
 use crate::sim::{
     Action, ClientId, Event, EventId, EventKind, PacketContent, ServerImplementationKind, ServerStateChange,
 };
 use crate::timeline::Run;
 use conditions::Told;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
 /// An event's topic, and whether it is routine.
@@ -58,13 +57,13 @@ pub(super) struct Selector {
     /// Whether the events are those of one move. Its deliveries are then told as if they had happened by themselves.
     pub(super) is_move: bool,
     /// What has happened since the last fault or repair.
-    seen: Set<Recurring>,
+    seen: BTreeSet<Recurring>,
     /// The conditions that need not be told again.
     told: Vec<Told>,
     /// The background clients whose latest request is a user's.
-    borrowed: Set<ClientId>,
+    borrowed: BTreeSet<ClientId>,
     /// The server that each client asked last.
-    asked: Map<ClientId, ServerId>,
+    asked: BTreeMap<ClientId, ServerId>,
     /// The latest event in which an action has delivered a message or fired a timer.
     by_hand: Option<EventId>,
 }

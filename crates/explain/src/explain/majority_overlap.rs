@@ -17,11 +17,26 @@ const TRIES_MAX: usize = 3;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GroupCriterion {
     /// They store this entry.
-    Stores { index: Index, term: Term },
+    Stores {
+        /// The entry's index.
+        index: Index,
+        /// The entry's term.
+        term: Term,
+    },
     /// They have told a leader that they store this entry.
-    Acknowledged { index: Index, term: Term },
+    Acknowledged {
+        /// The entry's index.
+        index: Index,
+        /// The entry's term.
+        term: Term,
+    },
     /// They have voted for this candidate in this term.
-    VotedFor { candidate: ServerId, term: Term },
+    VotedFor {
+        /// The server that got their votes.
+        candidate: ServerId,
+        /// The election's term.
+        term: Term,
+    },
 }
 
 /// A group of servers, with the configuration in which it is counted.

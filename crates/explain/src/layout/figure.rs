@@ -12,18 +12,24 @@ pub const LINE_HEIGHT: f64 = 1.1;
 /// An upright rectangle.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Rect {
+    /// The lowest x, in pixels.
     pub left: f64,
+    /// The lowest y.
     pub top: f64,
+    /// The highest x.
     pub right: f64,
+    /// The highest y.
     pub bottom: f64,
 }
 
 impl Rect {
+    /// Creates a rectangle from its top left corner.
     #[must_use]
     pub fn new(left: f64, top: f64, width: f64, height: f64) -> Rect {
         Rect { left, top, right: left + width, bottom: top + height }
     }
 
+    /// Creates a rectangle around a point.
     #[must_use]
     pub fn centred(x: f64, y: f64, width: f64, height: f64) -> Rect {
         Rect::new(x - width / 2.0, y - height / 2.0, width, height)
@@ -72,20 +78,29 @@ impl Rect {
 /// What a path stands for, which decides its look.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Stroke {
+    /// The line along which a server's or client's time runs.
     Lane,
+    /// A lane while its server follows in this term.
     Follower(Term),
+    /// A lane while its server is the leader for this term.
     Leader(Term),
+    /// The arrow of a request.
     Request,
+    /// The arrow of a reply.
     Reply,
+    /// The tip of an arrow.
     Arrowhead,
     /// A dotted line: a partition, a crashed server, or the moment that a stale read has missed.
     Fault,
+    /// The place where something was lost.
     Cross,
+    /// A client's operation, from its call to its answer.
     Bar,
     /// A bar whose outcome is unknown.
     OpenBar,
     /// A bar whose answer no order explains.
     MarkedBar,
+    /// A single moment.
     Dot,
     /// A filled background.
     Band,
@@ -96,18 +111,26 @@ pub enum Stroke {
 /// The look of a label.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Tone {
+    /// Ordinary text.
     Plain,
+    /// Less important text.
     Soft,
+    /// Text about something that went wrong.
     Fault,
 }
 
 /// A line of text, centred on a point.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Label {
+    /// The centre's x, in pixels.
     pub x: f64,
+    /// The centre's y.
     pub y: f64,
+    /// The font size, in pixels.
     pub size: f64,
+    /// Decides the colour.
     pub tone: Tone,
+    /// Plain text, not yet escaped.
     pub text: String,
 }
 
@@ -118,11 +141,13 @@ impl Label {
         Label { x: left + text_width::width(&text) * size / 2.0, y, size, tone, text }
     }
 
+    /// Estimates the room that the text takes.
     #[must_use]
     pub fn bounds(&self) -> Rect {
         Rect::centred(self.x, self.y, text_width::width(&self.text) * self.size, LINE_HEIGHT * self.size)
     }
 
+    /// Returns the y at which SVG has to place the text.
     #[must_use]
     pub fn baseline(&self) -> f64 {
         self.y + 0.35 * self.size
@@ -136,21 +161,27 @@ pub struct Part {
     pub key: Option<u64>,
     /// The part in words, for a screen reader.
     pub about: String,
+    /// Whether the part has nothing to do with the selection.
     pub is_faded: bool,
     /// SVG path data.
     pub paths: Vec<(Stroke, String)>,
+    /// The part's texts.
     pub labels: Vec<Label>,
 }
 
 /// A drawing, with its parts in painting order.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Figure {
+    /// The width, in pixels.
     pub width: f64,
+    /// The height, in pixels.
     pub height: f64,
+    /// Later parts cover earlier ones.
     pub parts: Vec<Part>,
 }
 
 impl Figure {
+    /// Returns the labels of all parts.
     pub fn labels(&self) -> impl Iterator<Item = &Label> {
         self.parts.iter().flat_map(|part| &part.labels)
     }

@@ -11,8 +11,11 @@ pub enum Advice {
     WriteAtOld(ServerId),
     /// Write on the side of this leader, which has a majority.
     WriteAtNew(ServerId),
+    /// Send a write.
     Write,
+    /// Heal the network.
     Heal,
+    /// Restart a crashed server.
     Restart,
 }
 

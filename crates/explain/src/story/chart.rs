@@ -25,6 +25,7 @@ use std::sync::Arc;
 /// Which messages are drawn, and in how many pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct ChartOptions {
+    /// The chart's width.
     pub width: f64,
     /// A chart is higher than this only if its lanes would be too close to read.
     pub height: f64,
@@ -49,7 +50,9 @@ impl ChartOptions {
 /// What a part of the chart stands for.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct PartSubject {
+    /// The event that the part shows.
     pub event: EventId,
+    /// The message of an arrow.
     pub message: Option<PacketName>,
     /// The entry that a label speaks of.
     pub entry: Option<(Index, Term)>,
@@ -58,6 +61,7 @@ pub struct PartSubject {
 /// The latest messages that fit.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct MessageChart {
+    /// The drawing.
     pub figure: Figure,
     /// The subject of each part that has a key.
     pub subjects: Vec<(u64, PartSubject)>,
@@ -77,6 +81,7 @@ impl MessageChart {
         drawing::draw(&Pager { excerpt: &excerpt, options }.place_page(), &excerpt)
     }
 
+    /// Returns what the part with this key stands for.
     #[must_use]
     pub fn subject(&self, key: u64) -> Option<PartSubject> {
         self.subjects.iter().find(|it| it.0 == key).map(|it| it.1)

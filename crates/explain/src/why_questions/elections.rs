@@ -5,7 +5,6 @@ use super::answer::QuestionAnswer;
 use super::context::{QuestionContext, starts_election};
 use super::rule_to_figure2_line::Figure2Line;
 use super::{RunQuestion, ServerWhyQuestion, servers};
-use crate::collections::Map;
 use crate::explain::{ElectionForecast, SentenceClaim, forecast_election, split_term, why_vote, would_vote};
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::raft::{
@@ -13,6 +12,7 @@ use crate::raft::{
 };
 use crate::sim::{Event, EventId, EventKind, PacketContent, Server, ServerSummary};
 use crate::timeline::Run;
+use std::collections::BTreeMap;
 
 /// The most refused votes for which questions are suggested.
 const REFUSALS_MAX: usize = 4;
@@ -272,7 +272,7 @@ struct CandidateWithVotes {
 
 /// The candidates of a term, in the order in which they started their elections. A vote counts from the moment at which it is granted.
 fn candidates_in_term(view: QuestionContext, term: Term) -> Vec<CandidateWithVotes> {
-    let mut votes: Map<ServerId, ServerSet> = Map::new();
+    let mut votes: BTreeMap<ServerId, ServerSet> = BTreeMap::new();
     let mut candidates = Vec::new();
     for event in view.events() {
         let change = event.server.zip(event.change.as_ref());
@@ -287,13 +287,13 @@ fn candidates_in_term(view: QuestionContext, term: Term) -> Vec<CandidateWithVot
                 configuration,
                 voters: ServerSet::EMPTY,
             });
-            votes.get_or_insert(id, ServerSet::EMPTY).insert(id);
+            votes.entry(id).or_insert(ServerSet::EMPTY).insert(id);
         }
 
         let is_vote = matches!(&event.what, EventKind::Delivered { content: PacketContent::Raft(message), .. }
             if message.term == term && matches!(message.body, MessageBody::RequestVote { .. }));
         if let Some(vote) = why_vote(event).filter(|vote| is_vote && vote.granted) {
-            votes.get_or_insert(vote.candidate, ServerSet::EMPTY).insert(vote.voter);
+            votes.entry(vote.candidate).or_insert(ServerSet::EMPTY).insert(vote.voter);
         }
     }
 

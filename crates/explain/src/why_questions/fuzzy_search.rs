@@ -4,10 +4,11 @@ use super::QuestionAtEvent;
 use super::context::QuestionContext;
 use super::entries::index_of_command;
 use super::suggestions::all_questions;
-use crate::collections::{self, Map};
+use crate::collections;
 use crate::i18n::say;
 use crate::spelling::nearest;
 use crate::timeline::Run;
+use std::collections::BTreeMap;
 
 /// From this length on, a word may be misspelled.
 const MISSPELLED_MIN: usize = 4;
@@ -92,7 +93,7 @@ fn rank_matches(typed: &str, texts: &[String]) -> Vec<usize> {
 /// Gives each distinct word an id, so that words shared by many texts are compared once.
 #[derive(Default)]
 struct WordInterner {
-    numbers: Map<String, usize>,
+    numbers: BTreeMap<String, usize>,
     words: Vec<String>,
 }
 

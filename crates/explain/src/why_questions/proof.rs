@@ -21,24 +21,33 @@ use crate::timeline::Run;
 use copies::Copies;
 use election::read_candidacy;
 
+/// The facts of a run on which the proof rests.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Proof {
+    /// The committed entry's index.
     pub index: Index,
+    /// The committed entry's term.
     pub term: Term,
+    /// How the entry was committed.
     pub commit: Commit,
     /// `None` until a server stands in a later term.
     pub election: Option<Election>,
+    /// The witness that the proof follows, once there is one.
     pub witness: Option<Witness>,
 }
 
 /// A leader's decision that the entry is committed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Commit {
+    /// The event in which the leader advanced its commit index.
     pub event: EventId,
+    /// The server that decided.
     pub leader: ServerId,
     /// The leader's term, which may be later than the entry's.
     pub term: Term,
+    /// The configuration in which the leader needed a majority.
     pub configuration: Configuration,
+    /// The servers that the leader counted as having the entry.
     pub counted: ServerSet,
     /// The servers that were counted although they had never stored the entry.
     pub miscounted: ServerSet,
@@ -47,17 +56,24 @@ pub struct Commit {
 /// A witness's way from the entry to its answer. A fact is `None` if the trace does not show it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Witness {
+    /// The server.
     pub id: ServerId,
+    /// Whether it stored the entry before it answered.
     pub stored_first: Option<bool>,
     /// Whether it is known to have crashed with the entry, before it answered.
     pub crashed: bool,
+    /// Whether it still had the entry when it answered.
     pub kept: Option<bool>,
+    /// Whether it granted its vote.
     pub grants: bool,
 }
 
+/// How one of the proof's four links fares in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinkState {
+    /// The run bears the link out.
     Holds,
+    /// The run contradicts the link.
     Broken,
     /// The trace does not settle it.
     Unknown,

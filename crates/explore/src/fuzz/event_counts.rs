@@ -2,26 +2,26 @@
 
 use super::fault_run::HealedServers;
 use crate::check::PropertyChecker;
-use crate::collections::Map;
 use crate::raft::{Guard, MessageBody, Payload, Rule, Term, Timer};
 use crate::sim::{Action, DropReason, Event, EventKind, PacketContent, RequestOutcome, World};
 use serde::Serialize;
+use std::collections::BTreeMap;
 
 /// Named event counters, sorted by name.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(transparent)]
-pub struct EventCounts(Map<&'static str, u64>);
+pub struct EventCounts(BTreeMap<&'static str, u64>);
 
 impl EventCounts {
     /// Adds `times` to the count of `what`.
     pub fn count(&mut self, what: &'static str, times: u64) {
         // Fast path: a name usually comes from one string literal, and addresses compare faster than text.
         // The most frequent names are late in the alphabet.
-        if let Some((_, count)) = self.0.pairs_mut().rfind(|(name, _)| std::ptr::eq(**name, what)) {
+        if let Some((_, count)) = self.0.iter_mut().rfind(|(name, _)| std::ptr::eq(**name, what)) {
             *count += times;
             return;
         }
-        *self.0.get_or_insert(what, 0) += times;
+        *self.0.entry(what).or_insert(0) += times;
     }
 
     /// Adds all counts of `other`.

@@ -10,11 +10,11 @@ use super::settings::setting_labels::describe_duration;
 use super::settings::trial_parameters::TrialSetting;
 use super::trials::running_trial::TRIAL_EVENTS_MAX;
 use super::trials::trial_outcome::{TrialOutcome, UnfinishedCause};
-use crate::collections::Set;
 use crate::i18n::{LocalizedText, say};
 use crate::raft::TimerRange;
 use crate::sim::options::number_parsing_and_formatting::{ms_text, range_text};
 use crate::sim::options::presets::describe_model;
+use std::collections::BTreeSet;
 
 /// The client's round trip is named from this share of a write's time or deadline on.
 const CLIENT_DISTANCE_PERCENT: u64 = 20;
@@ -80,7 +80,7 @@ impl ExperimentResults {
         if compares_sizes && self.experiment().metric() == TrialMetric::Commit && !focus.is_in_lesson {
             caveats.push(say!("measure-no-load"));
         }
-        let presets = Set::from_iter(begun.iter().filter_map(|curve| curve.setting.preset));
+        let presets = BTreeSet::from_iter(begun.iter().filter_map(|curve| curve.setting.preset));
         caveats.extend(presets.into_iter().filter_map(describe_model));
         caveats
     }

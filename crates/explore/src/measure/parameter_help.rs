@@ -17,6 +17,7 @@ pub struct ParameterHelp {
     pub example: String,
     /// Empty if there is no default.
     pub default: String,
+    /// What the line does, in sentences.
     pub about: String,
 }
 

@@ -5,8 +5,8 @@ use super::safety_history::{SafetyHistory, SafetyHistoryUpdate};
 use super::state_space::StateSpace;
 use crate::check::Property;
 use crate::check::goal::{Goal, GoalContext};
-use crate::collections::Set;
 use crate::raft::{Index, Node, Rules, ServerId, Term};
+use std::collections::BTreeSet;
 
 /// A read-only view of an encoded state, on which a goal can be evaluated.
 #[derive(Clone, Copy)]
@@ -75,9 +75,9 @@ impl StateSpace<'_> {
 
     /// Removes the violated properties from the state and returns them. Does nothing unless the search
     /// reports violations.
-    pub(super) fn take_violations(&mut self, row: &mut [u32]) -> Set<Property> {
+    pub(super) fn take_violations(&mut self, row: &mut [u32]) -> BTreeSet<Property> {
         if !self.config.reports_violations || self.history(row).violated.is_empty() {
-            return Set::new();
+            return BTreeSet::new();
         }
         let violated = self.history(row).violated.clone();
         self.update_history(row, SafetyHistoryUpdate::ViolationsReported);

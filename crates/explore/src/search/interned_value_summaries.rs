@@ -48,7 +48,7 @@ pub(super) struct SafetyHistorySummary {
 impl SafetyHistorySummary {
     pub(super) fn of(past: &SafetyHistory) -> SafetyHistorySummary {
         let commits = past.committed.iter().map(|(_, in_term)| in_term.0).filter(|&term| term > 0);
-        let earliest = past.leaders.iter().map(|(term, _)| term.0).chain(commits).min().unwrap_or(u64::MAX);
+        let earliest = past.leaders.keys().map(|term| term.0).chain(commits).min().unwrap_or(u64::MAX);
         SafetyHistorySummary { restarts: past.restarts, misled: past.misled, memory: past.memory, earliest }
     }
 }

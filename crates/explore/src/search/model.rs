@@ -101,7 +101,7 @@ impl ModelState {
             past.leaders.insert(term, vec![first]);
         }
         for leader in world.servers().iter().map(|server| &server.node).filter(|node| node.is_leader()) {
-            let leaders = past.leaders.get_or_insert(leader.term(), Vec::new());
+            let leaders = past.leaders.entry(leader.term()).or_default();
             if !leaders.contains(&leader.id()) {
                 leaders.push(leader.id());
             }
@@ -109,7 +109,7 @@ impl ModelState {
 
         let committed = (1..=checker.committed().0).map(Index);
         past.committed = committed.map_while(|index| checker.entry_committed_at(index)).collect();
-        past.violated = crate::collections::Set::from_iter(
+        past.violated = std::collections::BTreeSet::from_iter(
             checker.violations().iter().map(|violation| violation.property),
         );
 

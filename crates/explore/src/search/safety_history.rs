@@ -4,18 +4,18 @@
 use super::model_server::ModelServer;
 use crate::check::Property;
 use crate::check::goal::GoalMemory;
-use crate::collections::{Map, Set};
 use crate::raft::{Entry, Index, Log, ServerId, Term};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The facts about earlier states that are needed to check safety properties and goals.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct SafetyHistory {
     /// The leaders of each term, in the order of their elections.
-    pub leaders: Map<Term, Vec<ServerId>>,
+    pub leaders: BTreeMap<Term, Vec<ServerId>>,
     /// For each index from 1, the first entry that was committed there, and the term in which that happened.
     pub committed: Vec<(Entry, Term)>,
     /// The properties that have been violated.
-    pub violated: Set<Property>,
+    pub violated: BTreeSet<Property>,
     /// How many restarts there were.
     pub restarts: u8,
     /// How often a step has overwritten a leader's nextIndex.
@@ -118,7 +118,7 @@ impl SafetyHistory {
     }
 
     fn record_leader(&mut self, leader: &ModelServer) {
-        let leaders = self.leaders.get_or_insert(leader.node.term(), Vec::new());
+        let leaders = self.leaders.entry(leader.node.term()).or_default();
         leaders.push(leader.node.id());
         if leaders[0] != leader.node.id() {
             self.violated.insert(Property::ElectionSafety);
@@ -162,7 +162,7 @@ impl SafetyHistory {
     /// Erases the leaders and commit terms before `oldest`. They no longer matter, since every future leader
     /// has at least that term.
     fn forget_before(&mut self, oldest: Term) {
-        self.leaders.begin_at(&oldest);
+        self.leaders.retain(|term, _| *term >= oldest);
         for (_, in_term) in self.committed.iter_mut().filter(|(_, in_term)| *in_term < oldest) {
             *in_term = Term(0);
         }
@@ -172,7 +172,7 @@ impl SafetyHistory {
     #[must_use]
     pub(super) fn with_permuted_ids(&self, names: &impl Fn(ServerId) -> ServerId) -> SafetyHistory {
         let name = |leaders: &Vec<ServerId>| leaders.iter().map(|&leader| names(leader)).collect();
-        let leaders = Map::from_iter(self.leaders.iter().map(|(&term, leaders)| (term, name(leaders))));
+        let leaders = BTreeMap::from_iter(self.leaders.iter().map(|(&term, leaders)| (term, name(leaders))));
         SafetyHistory { leaders, ..self.clone() }
     }
 }

@@ -8,10 +8,10 @@
 //! found.
 
 use super::model_run_builder::ModelRunBuilder;
-use crate::collections::Map;
 use crate::raft::{RoleName, ServerId, Term, quorum};
 use crate::search::step::SearchStep;
 use crate::sim::notation::{ServerShorthand, objections};
+use std::collections::BTreeMap;
 
 /// The maximum number of assignments of leaders to terms that are tried.
 const TRIES: usize = 500;
@@ -46,10 +46,10 @@ struct TermLeaderPlan {
 }
 
 fn plan_terms(states: &[ServerShorthand]) -> Vec<TermLeaderPlan> {
-    let mut whole: Map<Term, &[Term]> = Map::new();
+    let mut whole: BTreeMap<Term, &[Term]> = BTreeMap::new();
     for state in states {
         for (end, term) in (1..).zip(&state.entries) {
-            let longest = whole.get_or_insert(*term, &[]);
+            let longest = whole.entry(*term).or_insert(&[]);
             if longest.len() < end {
                 *longest = &state.entries[..end];
             }

@@ -1,8 +1,8 @@
 //! Splits a client history into a sequence of calls and returns, as other linearizability checkers expect it.
 
 use crate::check::history::{ClientHistory, HistoryOperation, OperationReturn};
-use crate::collections::Set;
 use crate::kv::Op;
+use std::collections::BTreeSet;
 
 /// The start or the end of a client's operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -47,7 +47,7 @@ pub(super) fn supported_operations(
     knows: impl Fn(&Op) -> bool,
 ) -> (Vec<&HistoryOperation>, Vec<String>) {
     let strange = history.0.iter().filter(|operation| !knows(&operation.op));
-    let strange = Set::from_iter(strange.filter_map(|operation| operation.op.key()));
+    let strange = BTreeSet::from_iter(strange.filter_map(|operation| operation.op.key()));
     let stays = |operation: &&HistoryOperation| operation.op.key().is_some_and(|key| !strange.contains(key));
     (history.0.iter().filter(stays).collect(), strange.iter().map(ToString::to_string).collect())
 }

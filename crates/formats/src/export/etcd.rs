@@ -19,7 +19,6 @@ use super::ReplayListener;
 use super::durable_transition_order::{
     DurableTransitionExporter, ExportedMessageReceipt, ExportedTransition, SpecTransitionWriter,
 };
-use crate::collections::{Map, Set};
 use crate::i18n::say;
 use crate::raft::{
     AppendOutcome, Configuration, Index, Message, MessageBody, Payload, RoleName, ServerId, ServerSet,
@@ -28,6 +27,7 @@ use crate::raft::{
 use crate::sim::{EventId, ServerSummary, World};
 use crate::timeline::Recording;
 use serde::Serialize;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
 /// The Unix time at which the trace begins, in seconds. It gives all timestamps the same length, since etcd's
@@ -40,8 +40,8 @@ pub fn etcd<W: Write>(out: W) -> impl ReplayListener {
         out,
         last: (0, 0),
         servers: Vec::new(),
-        index_overrides: Map::new(),
-        ignored_requests: Set::new(),
+        index_overrides: BTreeMap::new(),
+        ignored_requests: BTreeSet::new(),
     })
 }
 
@@ -54,9 +54,9 @@ struct EtcdTraceWriter<W> {
     servers: Vec<EtcdSpecServerState>,
     /// The values that etcd would have sent instead of ours: the commitIndex of an AppendEntries, or the
     /// index in its reply. Keyed by the creating event, the receiver and prevLogIndex.
-    index_overrides: Map<(EventId, ServerId, Index), Index>,
+    index_overrides: BTreeMap<(EventId, ServerId, Index), Index>,
     /// The events in which our server refused a vote request that etcd would have ignored.
-    ignored_requests: Set<EventId>,
+    ignored_requests: BTreeSet<EventId>,
 }
 
 /// A server as the specification sees it.

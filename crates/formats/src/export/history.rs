@@ -9,11 +9,11 @@
 
 use super::{ReplayListener, ReplayedEvent};
 use crate::check::history::{self, HistoryOperation, OperationReturn};
-use crate::collections::Map;
 use crate::kv::Op;
 use crate::raft::ReadMode;
 use crate::sim::{Action, Client, ClientId, Event, EventKind, FinishedRequest, RequestOutcome, World};
 use crate::timeline::Recording;
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 /// Streams the client history of a replayed run as JSON.
@@ -24,7 +24,7 @@ pub struct ClientHistoryExporter<W> {
     /// The earliest timestamp that the next call or return may get.
     next_us: u64,
     /// The outstanding operation of each client.
-    open: Map<ClientId, OutstandingOperation>,
+    open: BTreeMap<ClientId, OutstandingOperation>,
 }
 
 /// An operation whose client still waits for the answer.
@@ -39,7 +39,7 @@ struct OutstandingOperation {
 impl<W: Write> ClientHistoryExporter<W> {
     /// Creates an exporter that writes to `out`.
     pub fn new(out: W) -> ClientHistoryExporter<W> {
-        ClientHistoryExporter { out, begun: false, next_us: 0, open: Map::new() }
+        ClientHistoryExporter { out, begun: false, next_us: 0, open: BTreeMap::new() }
     }
 
     fn write(&mut self, operation: &HistoryOperation) -> io::Result<()> {

@@ -3,12 +3,11 @@
 
 use super::diagram_labels::{self, on_one_line};
 use super::{ReplayListener, ReplayedEvent};
-use crate::collections::Set;
 use crate::i18n::{LocalizedTextArgument, say};
 use crate::sim::{Endpoint, EventKind, PacketContent, Server, ServerSummary, World};
 use crate::timeline::Recording;
 use serde::{Deserialize, Serialize};
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::io::{self, Write};
 
 /// The maximum number of messages and notes in a diagram; the last ones are kept. Mermaid refuses more than
@@ -186,7 +185,7 @@ impl<W: Write, F: Fn(ReplayedEvent) -> String> ReplayListener for SequenceDiagra
             writeln!(self.out, "{remark} {}", say!("format-sequence-more", count = self.dropped_lines))?;
         }
 
-        let clients = Set::from_iter(self.lines.iter().filter_map(|(_, client)| *client));
+        let clients = BTreeSet::from_iter(self.lines.iter().filter_map(|(_, client)| *client));
         let clients = clients.iter().map(ToString::to_string);
         let servers = (1..=self.servers.len()).map(|number| format!("S{number}"));
         for name in clients.chain(servers) {

@@ -5,9 +5,9 @@
 //! its disk survives.
 
 use super::{ReplayListener, ReplayedEvent};
-use crate::collections::{Map, Set};
 use crate::sim::{Action, ClientId, Endpoint, Event, EventKind, PacketName, World};
 use crate::timeline::Recording;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
 /// The regular expression that reads this log; it is the log's first line.
@@ -17,16 +17,16 @@ pub const PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 const CONTEXT_EVENTS: usize = 2000;
 
 /// A vector clock: how many events of each host its holder can know of.
-pub type EndpointVectorClock = Map<Endpoint, u64>;
+pub type EndpointVectorClock = BTreeMap<Endpoint, u64>;
 
 /// Streams a replayed run as a ShiViz log. The callback `F` describes an event.
 #[derive(Debug)]
 pub struct ShivizExporter<W, F> {
     out: W,
     describe_event: F,
-    clocks: Map<Endpoint, EndpointVectorClock>,
+    clocks: BTreeMap<Endpoint, EndpointVectorClock>,
     /// The vector clocks of messages in flight, and of delivered ones that are not pruned yet.
-    carried: Map<PacketName, EndpointVectorClock>,
+    carried: BTreeMap<PacketName, EndpointVectorClock>,
     /// The size of `carried` at which it is pruned next.
     clear_at: usize,
 }
@@ -34,7 +34,13 @@ pub struct ShivizExporter<W, F> {
 impl<W: Write, F: Fn(ReplayedEvent) -> String> ShivizExporter<W, F> {
     /// Creates an exporter that writes to `out`.
     pub fn new(out: W, words: F) -> ShivizExporter<W, F> {
-        ShivizExporter { out, describe_event: words, clocks: Map::new(), carried: Map::new(), clear_at: 1000 }
+        ShivizExporter {
+            out,
+            describe_event: words,
+            clocks: BTreeMap::new(),
+            carried: BTreeMap::new(),
+            clear_at: 1000,
+        }
     }
 
     /// Forgets the clocks of messages that nobody can receive any more.
@@ -44,7 +50,7 @@ impl<W: Write, F: Fn(ReplayedEvent) -> String> ShivizExporter<W, F> {
         }
         let waiting = world.servers().iter().flat_map(|server| &server.inbox);
         let on_way = world.network().packets().chain(waiting);
-        let on_way = Set::from_iter(on_way.map(|packet| original_packet_name(packet.name)));
+        let on_way = BTreeSet::from_iter(on_way.map(|packet| original_packet_name(packet.name)));
         self.carried.retain(|name, _| on_way.contains(name));
         self.clear_at = 1000 + 2 * self.carried.len();
     }
@@ -52,12 +58,12 @@ impl<W: Write, F: Fn(ReplayedEvent) -> String> ShivizExporter<W, F> {
     /// Advances a host's clock by one event, merging the clock of a received message. Returns the new clock.
     fn advance_clock(&mut self, host: Endpoint, received: Option<PacketName>) -> EndpointVectorClock {
         let carried = received.and_then(|name| self.carried.get(&original_packet_name(name)));
-        let clock = self.clocks.get_or_insert(host, EndpointVectorClock::new());
+        let clock = self.clocks.entry(host).or_default();
         for (&other, &count) in carried.into_iter().flatten() {
-            let known = clock.get_or_insert(other, 0);
+            let known = clock.entry(other).or_insert(0);
             *known = count.max(*known);
         }
-        *clock.get_or_insert(host, 0) += 1;
+        *clock.entry(host).or_insert(0) += 1;
         clock.clone()
     }
 }

@@ -5,7 +5,6 @@ use super::trace_schema::{
 };
 use super::{ReplayListener, ReplayedEvent};
 use crate::collections;
-use crate::collections::Map;
 use crate::raft::{Index, ServerId, Timer, WriteToken};
 use crate::sim::{
     Action, ActionRefusal, ClientId, DropReason, Event, EventId, EventKind, FinishedRequest, Network,
@@ -13,6 +12,7 @@ use crate::sim::{
 };
 use crate::timeline::{Recording, RunTimestamp, SEMANTICS, StartState};
 use serde::Serialize;
+use std::collections::BTreeMap;
 use std::io::{self, Write};
 
 /// The value of `format` in a trace's header.
@@ -40,7 +40,7 @@ struct TraceHeader<'a> {
     setup: &'a Setup,
     start: &'a StartState,
     end: RunTimestamp,
-    servers: Map<ServerId, TraceServerState<'a>>,
+    servers: BTreeMap<ServerId, TraceServerState<'a>>,
     /// The messages in flight in the initial state.
     sent: Vec<TraceMessage<'a>>,
 }
@@ -63,8 +63,8 @@ struct TraceEventLine<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     finished: Option<&'a FinishedRequest>,
     state: Option<TraceServerState<'a>>,
-    #[serde(skip_serializing_if = "Map::is_empty")]
-    others: Map<ServerId, TraceServerState<'a>>,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    others: BTreeMap<ServerId, TraceServerState<'a>>,
 }
 
 /// The fields that only some kinds of event have.
@@ -190,7 +190,7 @@ impl<W: Write> ReplayListener for TraceExporter<W> {
     fn begin(&mut self, recording: &Recording, world: &World) -> io::Result<()> {
         let servers = world.servers().iter();
         self.known = servers.clone().map(|s| (RunLengthLogTerms::of(s.node.log()), s.summary())).collect();
-        let states = Map::from_iter(servers.map(|server| (server.node.id(), self.state(server))));
+        let states = BTreeMap::from_iter(servers.map(|server| (server.node.id(), self.state(server))));
         let mut packets: Vec<_> = world.network().packets().collect();
         collections::sort_by_key(&mut packets, |packet| packet.name);
 
@@ -226,7 +226,9 @@ impl<W: Write> ReplayListener for TraceExporter<W> {
             waiting: event.waiting,
             finished: event.finished.as_deref(),
             state: own.map(|server| self.state(server)),
-            others: Map::from_iter(others.iter().filter_map(|&id| Some((id, self.state(world.server(id)?))))),
+            others: BTreeMap::from_iter(
+                others.iter().filter_map(|&id| Some((id, self.state(world.server(id)?)))),
+            ),
         })?;
         self.line(line)
     }

@@ -1,7 +1,6 @@
 //! The JSON types of an exported trace. They are frozen for each version of the format, while the simulator's
 //! own types may change.
 
-use crate::collections::Map;
 use crate::kv::{KvCommand, Op};
 use crate::raft::{
     AppendOutcome, Configuration, DiskWrite, Entry, GuardValue, HeartbeatRound, Index, Log, MessageBody,
@@ -9,6 +8,7 @@ use crate::raft::{
 };
 use crate::sim::{ClientReply, Endpoint, EventId, PacketContent, PacketName, Server};
 use serde::Serialize;
+use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 /// A message with its ID, sender and receiver.
@@ -373,9 +373,9 @@ pub(super) struct TraceServerState<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     votes: Option<ServerSet>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    next_index: Option<Map<ServerId, Index>>,
+    next_index: Option<BTreeMap<ServerId, Index>>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    match_index: Option<Map<ServerId, Index>>,
+    match_index: Option<BTreeMap<ServerId, Index>>,
 }
 
 impl<'a> TraceServerState<'a> {
@@ -401,10 +401,12 @@ impl<'a> TraceServerState<'a> {
                 Role::Candidate { granted, .. } | Role::PreCandidate { granted, .. } => Some(*granted),
                 _ => None,
             },
-            next_index: node.is_leader().then(|| Map::from_iter(peers().map(|(peer, far)| (peer, far.next)))),
+            next_index: node
+                .is_leader()
+                .then(|| BTreeMap::from_iter(peers().map(|(peer, far)| (peer, far.next)))),
             match_index: node
                 .is_leader()
-                .then(|| Map::from_iter(peers().map(|(peer, far)| (peer, far.matched)))),
+                .then(|| BTreeMap::from_iter(peers().map(|(peer, far)| (peer, far.matched)))),
         }
     }
 }

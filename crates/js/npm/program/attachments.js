@@ -1,7 +1,7 @@
 // The files that a course publishes because something links to them. None of them may give away a lesson's solutions.
 
 import { posix } from "node:path";
-import { COURSE_BYTES_MAX, tryDecode } from "./text.js";
+import { COURSE_BYTES_MAX } from "./text.js";
 
 /** After a tag, as in a lesson that was exported to HTML, only lower case counts: slides often say “Goal:”. */
 const TASK = /^[ \t]*([Aa]sk|[Gg]oal):|>[ \t]*(ask|goal):/m;
@@ -13,9 +13,9 @@ const HTML_RESOURCE = /\b(?:src|href)=["']([^"'#?:]+)["'#?]/gi;
  * @param {Buffer} bytes
  */
 export function hasSolutions(bytes) {
-  const head = bytes.subarray(0, COURSE_BYTES_MAX);
-  // Files that aren't text get published too, so a lesson in Windows-1252 would leak unless its bytes were searched.
-  const text = tryDecode(head) ?? head.toString("latin1");
+  // A file that Wavetank can't decode is published too, so its bytes are searched. Without its zero bytes, UTF-16 spells
+  // the keywords as every other encoding does.
+  const text = bytes.toString("latin1", 0, COURSE_BYTES_MAX).replaceAll("\0", "");
   return TASK.test(text) && KEY.test(text);
 }
 
@@ -60,7 +60,8 @@ export class Attachments {
    */
   listResources(path) {
     if (!/\.html?$/i.test(path)) return [];
-    const html = tryDecode(this.#folder.read(path)) ?? "";
+    // A browser shows a page in any encoding, and nearly all of them spell an address alike.
+    const html = String(this.files.get(path));
     const addresses = [...html.matchAll(HTML_RESOURCE)].map(([, address]) => address.replaceAll("%20", " "));
     return [...new Set(addresses.map((address) => posix.join(posix.dirname(path), address)))].filter((file) => this.#folder.has(file));
   }

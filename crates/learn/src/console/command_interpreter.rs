@@ -10,13 +10,13 @@ use super::option_commands::{self, RunOptionValue};
 use super::output::{ConsoleOutput, describe_refusal, error, refusal_line, table, text};
 use super::parse::parse;
 use super::{force_election, membership, tables};
-use crate::collections::Map;
 use crate::explain::span;
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{ServerId, ServerSet, Timer};
 use crate::sim::sites::SiteLayout;
 use crate::sim::{Action, ActionRefusal, Client, ClientId};
 use crate::timeline::{Run, RunDriver, RunTimestamp};
+use std::collections::BTreeMap;
 
 /// The most lines in the history.
 const HISTORY_MAX: usize = 500;
@@ -28,7 +28,7 @@ pub struct ConsoleShell {
     /// While the user browses the history: the current index, and the unsent input.
     history_cursor: Option<(usize, String)>,
     /// For each of the user's clients, the serial number of its last request whose outcome was reported.
-    last_reported: Map<ClientId, u32>,
+    last_reported: BTreeMap<ClientId, u32>,
     updates_links: bool,
 }
 
@@ -267,7 +267,7 @@ fn list_own_clients(run: &Run) -> impl Iterator<Item = &Client> {
     run.world().clients().iter().filter(|client| !client.id.is_background())
 }
 
-fn last_finished(run: &Run) -> Map<ClientId, u32> {
+fn last_finished(run: &Run) -> BTreeMap<ClientId, u32> {
     list_own_clients(run).filter_map(|client| Some((client.id, client.finished.back()?.serial))).collect()
 }
 

@@ -121,7 +121,7 @@ fn with_next(servers: Vec<String>, run: &Run) -> Vec<String> {
 fn known_store_keys(run: &Run) -> Vec<String> {
     let stores = run.world().servers().iter().flat_map(|server| server.store.iter());
     let keys = stores.map(|(key, _)| key).filter(|key| !key.is_empty());
-    crate::collections::Set::from_iter(keys).into_iter().map(quoted).collect()
+    std::collections::BTreeSet::from_iter(keys).into_iter().map(quoted).collect()
 }
 
 fn quoted(key: &str) -> String {

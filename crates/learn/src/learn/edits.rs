@@ -100,6 +100,7 @@ impl Wording {
 /// What a question or a task may have been before.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EarlierWording {
+    /// The earlier words.
     pub wording: Wording,
     /// What became of each choice, as far as that is known. A task has none.
     pub choices: Vec<ChoiceFate>,
@@ -112,9 +113,13 @@ pub struct EarlierWording {
 pub struct ItemEdit {
     /// Its present step, from 0.
     pub step: usize,
+    /// Whether it is a task rather than a question.
     pub is_task: bool,
+    /// How it has changed.
     pub change: ItemChange,
+    /// The earlier items that it may replace.
     pub before: Vec<EarlierWording>,
+    /// Its present words.
     pub now: Wording,
     /// Whether the student has answered or solved the earlier item.
     pub has_work: bool,

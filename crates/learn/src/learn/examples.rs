@@ -84,6 +84,7 @@ fn elect_and_act(setup: &Setup, actions: impl Iterator<Item = Action>) -> Option
 /// One of the examples that a beginner is offered first. Its title is a question.
 #[non_exhaustive]
 pub struct FirstExample {
+    /// Its name in `?show=`.
     pub name: &'static str,
     /// For a recording without captions, the number of events after each of its parts.
     pub parts: &'static [u64],
@@ -93,6 +94,7 @@ pub struct FirstExample {
     pub script: &'static str,
 }
 
+/// The examples that a beginner is offered first, in order.
 pub const FIRST: [FirstExample; 6] = [
     first("partitioned-leader", include_str!("examples/partitioned-leader.txt")),
     first("tied-vote", include_str!("examples/tied-vote.txt")),

@@ -151,7 +151,7 @@ impl GoalProposer<'_> {
         let servers = self.after.world().servers();
         let last = servers.iter().map(|server| server.node.commit()).max().unwrap_or_default();
         let proposal = (format!("committed({last})"), say!("author-committed", index = last));
-        Some(proposal).filter(|_| last.0 > 0).into_iter().collect()
+        if last.0 > 0 { vec![proposal] } else { Vec::new() }
     }
 
     fn equal(&self) -> Vec<CandidateGoal> {

@@ -39,9 +39,19 @@ pub struct SubmittedSolution {
 #[derive(Clone, Copy, Debug)]
 pub enum DecodedSubmittedSolution<'a> {
     /// A run in which the learner's turn begins after `first_event` events.
-    Run { recording: &'a Recording, first_event: u64 },
+    Run {
+        /// The whole run.
+        recording: &'a Recording,
+        /// The number of events before the learner's turn.
+        first_event: u64,
+    },
     /// The position of an experiment's slider.
-    Slider { experiment: &'a ExperimentLessonStep, position: u64 },
+    Slider {
+        /// The step's experiment.
+        experiment: &'a ExperimentLessonStep,
+        /// Where the learner left the slider.
+        position: u64,
+    },
 }
 
 // The stored format has no field for a slider's position, so these two functions keep it in `from`.

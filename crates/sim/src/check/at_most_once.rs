@@ -7,17 +7,17 @@ use super::ViolationDraft;
 use super::segmented_vec::SegmentedVec;
 use super::server_before_and_after::ServerBeforeAndAfter;
 use super::violation::describe_log_at;
-use crate::collections::Map;
 use crate::i18n::say;
 use crate::kv::KvCommand;
 use crate::raft::{Index, Log, Payload, ServerId};
 use crate::sim::{EventId, ExecutedSessionCommand};
+use std::collections::BTreeMap;
 
 /// Remembers the log index at which each command took effect.
 #[derive(Clone, Debug, Default)]
 pub(super) struct AtMostOnceChecker {
     /// Each client's executed commands, sorted by serial number.
-    effects: Map<u8, SegmentedVec<FirstCommandExecution>>,
+    effects: BTreeMap<u8, SegmentedVec<FirstCommandExecution>>,
 }
 
 /// The log index at which a command took effect, and the server that applied it first.
@@ -37,7 +37,7 @@ impl AtMostOnceChecker {
     ) -> Option<ViolationDraft> {
         let mut finding = None;
         for now in took_effect {
-            let effects = self.effects.get_or_insert(now.client.0, SegmentedVec::default());
+            let effects = self.effects.entry(now.client.0).or_default();
             match effects.find(now.serial, |effect| effect.serial) {
                 None => {
                     let ExecutedSessionCommand { serial, index, .. } = *now;

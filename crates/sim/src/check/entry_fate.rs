@@ -6,11 +6,12 @@
 //!
 //! All rules are on, every server votes, crashed servers may restart, and no message is in flight.
 
-use crate::collections::{Set, sort_by_key};
+use crate::collections::sort_by_key;
 use crate::raft::{Index, RoleName, Term};
 use crate::sim::Digest;
 use crate::sim::notation::ServerShorthand;
 use serde::Serialize;
+use std::collections::BTreeSet;
 
 /// The maximum number of states that the search visits.
 const STATES_MAX: usize = 20_000;
@@ -191,7 +192,7 @@ fn search_electable_logs<'a>(
         digest.0
     };
 
-    let (mut seen, mut waiting) = (Set::new(), vec![start]);
+    let (mut seen, mut waiting) = (BTreeSet::new(), vec![start]);
     while let Some(state) = waiting.pop() {
         let logs: Vec<EntryTermSlice> = state.iter().map(|(log, _)| *log).collect();
         let electable = at_least(least_electable_log_end(&logs), &logs);

@@ -3,10 +3,10 @@
 
 use super::leader_completeness::LeaderCompletenessChecker;
 use super::segmented_vec::SegmentedVec;
-use crate::collections::Map;
 use crate::kv::{KvCommand, KvOutput, KvStore, Op};
 use crate::raft::{Index, Payload, ReadMode};
 use crate::sim::{Client, ClientId, FinishedRequest, RequestOutcome, World};
+use std::collections::BTreeMap;
 
 /// A read that returned an outdated value.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,7 +21,7 @@ pub struct StaleRead {
 #[derive(Clone, Debug, Default)]
 pub(super) struct StaleReads {
     /// For each client with a watched read, its serial number, and the committed state when it began.
-    pending: Map<ClientId, (u32, CommittedState)>,
+    pending: BTreeMap<ClientId, (u32, CommittedState)>,
     found: SegmentedVec<StaleRead>,
 }
 

@@ -1,7 +1,6 @@
 //! The state machine of one server: a table, and the sessions of the clients.
 
 use super::{KvCommand, KvOutput, Op};
-use crate::collections::Map;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,7 +11,7 @@ pub struct KvStore {
     table: Arc<BTreeMap<String, String>>,
     submitted: u32,
     /// The sessions, keyed by client number.
-    sessions: Arc<Map<u8, ClientSession>>,
+    sessions: Arc<BTreeMap<u8, ClientSession>>,
 }
 
 /// A client's session, which keeps its commands from taking effect twice (D6.3). A client has one pending
@@ -61,7 +60,7 @@ impl KvStore {
 
     /// Returns all sessions, including expired ones, keyed by client number.
     #[must_use]
-    pub fn sessions(&self) -> &Map<u8, ClientSession> {
+    pub fn sessions(&self) -> &BTreeMap<u8, ClientSession> {
         &self.sessions
     }
 

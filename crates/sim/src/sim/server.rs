@@ -5,9 +5,9 @@ use super::event::{EventId, ServerSummary};
 use super::ids::ClientId;
 use super::network::Packet;
 use super::rng::{RandomSamplePurpose, Seed, sample};
-use crate::collections::Map;
 use crate::kv::{KvCommand, KvStore};
 use crate::raft::{Index, Message, Node, ReadId, ServerId, Term, Timer, WriteToken};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// A Raft node together with its simulated host.
@@ -39,9 +39,9 @@ pub struct Server {
     /// Messages that wait for a write.
     pub waiting: Vec<MessageAwaitingWrite>,
     /// The client requests that this server appended as leader and has not answered, by log index.
-    pub requests: Map<Index, ProposedRequest>,
+    pub requests: BTreeMap<Index, ProposedRequest>,
     /// The unanswered reads that bypass the log.
-    pub reads: Map<ReadId, PendingClientRead>,
+    pub reads: BTreeMap<ReadId, PendingClientRead>,
     /// Requests held back until a leadership transfer completes or is abandoned (D3.10).
     pub held: Vec<(ClientId, KvCommand)>,
     /// The messages that arrived while the server was paused.
@@ -121,8 +121,8 @@ impl Server {
             fires: [u64::MAX; Timer::ALL.len()],
             next_fires: u64::MAX,
             waiting: Vec::new(),
-            requests: Map::new(),
-            reads: Map::new(),
+            requests: BTreeMap::new(),
+            reads: BTreeMap::new(),
             held: Vec::new(),
             inbox: Vec::new(),
             heard: None,

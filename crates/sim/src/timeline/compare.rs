@@ -8,10 +8,10 @@ use super::branch::{Branch, BranchId};
 use super::checkpoints::Checkpoint;
 use super::{Recording, RecordingError, Run, TermHistory, Timeline};
 use crate::check::Property;
-use crate::collections::{Map, Set};
 use crate::kv::Op;
 use crate::raft::{Index, RoleName, ServerId, Term};
 use crate::sim::{ClientId, Event, EventId, FinishedRequest, RequestOutcome, Server};
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 /// The most events of each run that are compared.
@@ -40,7 +40,7 @@ struct ComparedRun {
     recording: Recording,
     history: TermHistory,
     /// The client requests that ended since the comparison began.
-    finished: Map<(ClientId, u32), FinishedRequest>,
+    finished: BTreeMap<(ClientId, u32), FinishedRequest>,
     over: bool,
     /// Whether the replay stopped at the limit of events.
     cut_short: bool,
@@ -121,7 +121,7 @@ pub enum FinalStateDifference {
 impl ComparedRun {
     fn new(run: Run, recording: Recording, history: TermHistory) -> ComparedRun {
         let mut side =
-            ComparedRun { run, recording, history, finished: Map::new(), over: false, cut_short: false };
+            ComparedRun { run, recording, history, finished: BTreeMap::new(), over: false, cut_short: false };
         side.run.keep_events(256);
         for violation in side.run.violations() {
             if violation.event.0 >= side.history.events() {
@@ -162,12 +162,12 @@ impl ComparedRun {
     }
 
     /// Returns the pending client requests, and those that ended since the comparison began.
-    fn requests(&self) -> Map<(ClientId, u32), (Op, ComparedRequestStatus)> {
+    fn requests(&self) -> BTreeMap<(ClientId, u32), (Op, ComparedRequestStatus)> {
         let over = self
             .finished
             .iter()
             .map(|(&name, it)| (name, (it.op.clone(), ComparedRequestStatus::Over(it.outcome.clone()))));
-        let mut requests: Map<_, _> = Map::from_iter(over);
+        let mut requests: BTreeMap<_, _> = BTreeMap::from_iter(over);
         for client in self.run.world.clients() {
             if let Some(call) = &client.call {
                 requests.insert((client.id, call.serial), (call.op.clone(), ComparedRequestStatus::Waits));
@@ -322,14 +322,14 @@ fn differences(one: &ComparedRun, other: &ComparedRun) -> Vec<FinalStateDifferen
         all.push(FinalStateDifference::Length(length));
     }
 
-    let leaders = [one, other].map(|side| Map::from_iter(side.run.checker().leaders()));
+    let leaders = [one, other].map(|side| BTreeMap::from_iter(side.run.checker().leaders()));
     add_differences(
         &mut all,
         differing_entries(&leaders)
             .map(|(term, two)| FinalStateDifference::Leader(term, two.map(Option::<&ServerId>::copied))),
     );
 
-    let ids = Set::from_iter(one.run.world.ids().chain(other.run.world.ids()));
+    let ids = BTreeSet::from_iter(one.run.world.ids().chain(other.run.world.ids()));
     for id in ids {
         add_server_differences(id, [one, other].map(|side| side.run.world.server(id)), &mut all);
     }
@@ -352,7 +352,7 @@ fn differences(one: &ComparedRun, other: &ComparedRun) -> Vec<FinalStateDifferen
     );
 
     let broken = [one, other]
-        .map(|side| Map::from_iter(side.run.violations().iter().map(|it| (it.property, it.at_us))));
+        .map(|side| BTreeMap::from_iter(side.run.violations().iter().map(|it| (it.property, it.at_us))));
     add_differences(
         &mut all,
         differing_entries(&broken)
@@ -363,9 +363,9 @@ fn differences(one: &ComparedRun, other: &ComparedRun) -> Vec<FinalStateDifferen
 
 /// Returns the keys at which two maps differ, with both values.
 fn differing_entries<'a, K: Ord + Clone, V: PartialEq>(
-    maps: &'a PerComparedRun<Map<K, V>>,
+    maps: &'a PerComparedRun<BTreeMap<K, V>>,
 ) -> impl Iterator<Item = (K, PerComparedRun<Option<&'a V>>)> {
-    let keys = Set::from_iter(maps.iter().flat_map(Map::keys));
+    let keys = BTreeSet::from_iter(maps.iter().flat_map(BTreeMap::keys));
     let two = |key: &'a K| (key.clone(), [maps[0].get(key), maps[1].get(key)]);
     keys.into_iter().map(two).filter(|(_, [one, other])| one != other)
 }
@@ -418,8 +418,8 @@ fn add_server_differences(
 }
 
 /// Returns the contents of the state machine that has applied the most entries.
-fn most_applied_store(side: &ComparedRun) -> Map<String, String> {
+fn most_applied_store(side: &ComparedRun) -> BTreeMap<String, String> {
     let furthest = side.run.world.servers().iter().max_by_key(|server| server.node.applied());
     let held = furthest.into_iter().flat_map(|server| server.store.iter());
-    Map::from_iter(held.map(|(key, value)| (key.to_owned(), value.to_owned())))
+    BTreeMap::from_iter(held.map(|(key, value)| (key.to_owned(), value.to_owned())))
 }

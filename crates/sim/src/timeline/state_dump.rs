@@ -3,7 +3,6 @@
 use super::{Run, StartState};
 use crate::check::Violation;
 use crate::collections;
-use crate::collections::Map;
 use crate::kv::KvCommand;
 use crate::raft::{FollowerProgress, Index, Payload, Role, ServerId, ServerSet, Term};
 use crate::sim::{
@@ -11,6 +10,7 @@ use crate::sim::{
     Server, ServerSummary, Workload, notation,
 };
 use serde::Serialize;
+use std::collections::BTreeMap;
 
 /// A run's complete visible state at one moment. Times are in microseconds.
 #[derive(Clone, Debug, Serialize)]
@@ -33,7 +33,7 @@ pub struct RunStateDump {
     /// The clients.
     pub clients: Vec<ClientDump>,
     /// For each server with cut links, the servers that it cannot reach.
-    pub cuts: Map<ServerId, ServerSet>,
+    pub cuts: BTreeMap<ServerId, ServerSet>,
     /// The schedules that inject periodic faults.
     pub schedules: Vec<PeriodicFaultSchedule>,
     /// The background workload, if an action has overridden the one in the options.
@@ -56,9 +56,9 @@ pub struct ServerDump {
     /// For a candidate, the servers that have granted their votes.
     pub votes: Option<ServerSet>,
     /// For a leader, each follower's replication progress.
-    pub progress: Map<ServerId, FollowerProgress>,
+    pub progress: BTreeMap<ServerId, FollowerProgress>,
     /// What the state machine holds.
-    pub store: Map<String, String>,
+    pub store: BTreeMap<String, String>,
     /// How many messages wait for its disk.
     pub waiting: usize,
 }
@@ -155,7 +155,7 @@ impl RunStateDump {
                     finished: client.finished.iter().cloned().collect(),
                 })
                 .collect(),
-            cuts: Map::from_iter(cuts.filter(|(_, unheard)| !unheard.is_empty())),
+            cuts: BTreeMap::from_iter(cuts.filter(|(_, unheard)| !unheard.is_empty())),
             schedules: world.schedules().running().to_vec(),
             workload: world.workload().copied(),
             violations: run.violations().to_vec(),
@@ -184,8 +184,10 @@ fn server(server: &Server, ids: impl Iterator<Item = ServerId>) -> ServerDump {
             Role::Candidate { granted, .. } | Role::PreCandidate { granted, .. } => Some(*granted),
             _ => None,
         },
-        progress: Map::from_iter(ids.filter_map(|peer| Some((peer, node.progress(peer)?)))),
-        store: Map::from_iter(server.store.iter().map(|(key, value)| (key.to_string(), value.to_string()))),
+        progress: BTreeMap::from_iter(ids.filter_map(|peer| Some((peer, node.progress(peer)?)))),
+        store: BTreeMap::from_iter(
+            server.store.iter().map(|(key, value)| (key.to_string(), value.to_string())),
+        ),
         waiting: server.waiting.len(),
     }
 }

@@ -6,7 +6,7 @@ use quick_xml::events::{BytesDecl, BytesText, Event};
 use std::io;
 
 pub fn report(results: &ServerTestResults) -> String {
-    let mut writer = Writer::new_with_indent(Vec::new(), b' ', 2);
+    let mut writer = Writer::new_with_indent(Vec::new(), ' ', 2);
     write_suite(&mut writer, &results.stages).expect("writing to memory never fails");
     String::from_utf8_lossy(&writer.into_inner()).into_owned() + "\n"
 }

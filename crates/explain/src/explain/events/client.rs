@@ -12,8 +12,7 @@ use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::kv::{KvOutput, Op};
 use crate::raft::{Index, Message, ReadMode, RoleName, Rule, ServerSet, Term};
 use crate::sim::{
-    Action, ClientId, ClientReply, Endpoint, Event, EventKind, FinishedRequest, PacketContent, PacketName,
-    RequestOutcome, ServerSummary,
+    ClientId, ClientReply, Endpoint, Event, FinishedRequest, PacketName, RequestOutcome, ServerSummary,
 };
 
 /// Says that a client sends a request. A local client's name already tells where that goes.

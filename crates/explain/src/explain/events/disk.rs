@@ -2,7 +2,6 @@
 
 use super::commit::{advances_commit_index, describe_commit};
 use super::votes;
-use crate::collections::Set;
 use crate::explain::event_category::EventCategory;
 use crate::explain::formatting::format_entry_range;
 use crate::explain::guards::find_guard;
@@ -15,6 +14,7 @@ use crate::raft::{Message, MessageBody, RoleName, Rule, ServerId, TimerRange, Wr
 use crate::sim::{
     Action, Event, EventId, EventKind, PacketContent, ServerStateChange, ServerSummary, vote_refused,
 };
+use std::collections::BTreeSet;
 
 /// A write that takes this long is worth a mention, in microseconds.
 const SLOW_US: u64 = 10_000;
@@ -173,7 +173,7 @@ fn describe_released_messages(
         return None;
     }
 
-    let to = all(Set::from_iter(event.sent.iter().map(|name| name.to)));
+    let to = all(BTreeSet::from_iter(event.sent.iter().map(|name| name.to)));
     // If another event also left messages waiting, only the recipients are known.
     let alone = |cause: &Event| {
         let others = scene.before(event.id).take_while(|other| other.id > cause.id);

@@ -130,7 +130,7 @@ fn add_client_responses(
         Endpoint::Client(client) => Some(client),
         Endpoint::Server(_) => None,
     });
-    let clients = crate::collections::Set::from_iter(clients);
+    let clients = std::collections::BTreeSet::from_iter(clients);
     let asked = |client: &ClientId| last_request_mode(scene, event, server, *client);
     let those = |modes: &[Option<ReadMode>]| {
         clients

@@ -1,9 +1,9 @@
 //! Traces one log entry from the client's request until every server has applied it.
 
 use super::{DiagramRow, SpaceTimeDiagram, event_endpoint, message_of};
-use crate::collections::Set;
 use crate::raft::{Index, MessageBody, RoleName, ServerId, Term};
 use crate::sim::{ClientId, Event, EventId, EventKind, PacketContent, PacketName};
+use std::collections::BTreeSet;
 
 /// What happened to the entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -57,7 +57,7 @@ pub struct EntryLifecycle {
     /// The steps, in order.
     pub steps: Vec<EntryLifecycleEvent>,
     /// The messages that carried the entry.
-    pub messages: Set<PacketName>,
+    pub messages: BTreeSet<PacketName>,
 }
 
 /// Traces an entry through the diagram's events. A server is known to hold the entry only once an event shows
@@ -68,7 +68,7 @@ pub fn follow(diagram: &SpaceTimeDiagram, index: Index, term: Term) -> EntryLife
         diagram,
         index,
         term,
-        holders: Set::new(),
+        holders: BTreeSet::new(),
         request: None,
         messages: messages_carrying_entry(diagram, index, term),
         steps: Vec::new(),
@@ -81,14 +81,14 @@ pub fn follow(diagram: &SpaceTimeDiagram, index: Index, term: Term) -> EntryLife
 }
 
 /// The messages that carry the entry.
-fn messages_carrying_entry(diagram: &SpaceTimeDiagram, index: Index, term: Term) -> Set<PacketName> {
+fn messages_carrying_entry(diagram: &SpaceTimeDiagram, index: Index, term: Term) -> BTreeSet<PacketName> {
     let carries = |event: &Event| match &event.what {
         EventKind::Delivered { message, content }
         | EventKind::Dropped { message, content, .. }
         | EventKind::Queued { message, content } => carries_entry(content, index, term).then_some(*message),
         _ => None,
     };
-    Set::from_iter(diagram.events().iter().filter_map(|event| carries(event)))
+    BTreeSet::from_iter(diagram.events().iter().filter_map(|event| carries(event)))
 }
 
 /// Whether a message carries that entry.
@@ -107,10 +107,10 @@ struct EntryLifecycleBuilder<'a> {
     index: Index,
     term: Term,
     /// The servers known to have the entry in their logs.
-    holders: Set<ServerId>,
+    holders: BTreeSet<ServerId>,
     /// The client and serial number of the request that became the entry.
     request: Option<(ClientId, u32)>,
-    messages: Set<PacketName>,
+    messages: BTreeSet<PacketName>,
     steps: Vec<EntryLifecycleEvent>,
 }
 

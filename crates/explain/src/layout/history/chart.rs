@@ -12,11 +12,13 @@ use crate::layout::text_width::{cut_end, first_fitting, width};
 /// A history's geometry, and its drawing.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct HistoryChart {
+    /// Where the lanes and bars are.
     pub diagram: ClientHistoryDiagram,
     /// A bar's key is its operation's place in the history.
     pub figure: Figure,
-    /// The operation of each bar, and of each dot.
+    /// The operation of each bar.
     pub operations: Vec<usize>,
+    /// The operation of each dot.
     pub order: Vec<usize>,
 }
 

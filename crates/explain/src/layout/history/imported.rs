@@ -7,9 +7,10 @@ use super::{OPERATIONS_MAX, OperationBarStatus};
 use crate::check::history::HistoryOperation;
 use crate::check::imported_history_data::{ImportedHistory, TimeIntervalNote};
 use crate::check::linearizability::{LinearizabilityFailure, LinearizabilityReport, LinearizabilityVerdict};
-use crate::collections::{Set, by_key};
+use crate::collections::by_key;
 use crate::i18n::say;
 use crate::spelling::shortened_to;
+use std::collections::BTreeSet;
 
 /// The number of ordered operations shown before a failure.
 const ORDER_MAX: usize = 50;
@@ -76,7 +77,7 @@ fn select_around(
     of_key: &[usize],
 ) -> Vec<usize> {
     let tail = failure.order.iter().rev().take(ORDER_MAX);
-    let mut shown = Set::from_iter(tail.chain(failure.nowhere.iter().take(UNORDERED_MAX)).copied());
+    let mut shown = BTreeSet::from_iter(tail.chain(failure.nowhere.iter().take(UNORDERED_MAX)).copied());
 
     let from_us = shown.iter().map(|at| operations[*at].call_us).min().unwrap_or(0);
     let to_us = failure

@@ -10,9 +10,12 @@ const JUDGED: usize = 60;
 /// The steps after which the search gives up. It runs between two frames.
 const STEPS_MAX: u64 = 20_000;
 
+/// Whether some order of a key's requests explains all their answers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OrderVerdict {
+    /// One does, so they are linearizable.
     Explained,
+    /// None does.
     Unexplained,
     /// The search has given up.
     TooHard,
@@ -23,8 +26,11 @@ pub enum OrderVerdict {
 /// An order of one key's requests. Its numbers are places in the history.
 #[derive(Clone, Debug, PartialEq)]
 pub struct KeyOrder {
+    /// The key that the requests are about.
     pub key: String,
+    /// Whether the order explains every answer.
     pub verdict: OrderVerdict,
+    /// The requests in the order in which they took effect.
     pub order: Vec<usize>,
     /// The answers that the order has to leave out.
     pub marked: Vec<usize>,

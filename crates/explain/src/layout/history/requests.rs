@@ -2,13 +2,14 @@
 
 use crate::check::history::{HistoryOperation, OperationReturn};
 use crate::check::{Property, Violation};
-use crate::collections::{Map, sort, sort_by_key};
+use crate::collections::{sort, sort_by_key};
 use crate::kv::{KvCommand, Op};
 use crate::raft::Payload;
 use crate::sim::{
     Action, ClientId, Endpoint, Event, EventKind, FinishedRequest, RequestOutcome, SimOptions, World,
 };
 use crate::timeline::Run;
+use std::collections::BTreeMap;
 
 /// The most finished requests that are read from the trace.
 const REQUESTS_MAX: usize = 400;
@@ -32,7 +33,9 @@ pub struct Request {
 /// mode all of them happen in one microsecond.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct RunHistory {
+    /// The requests as the linearizability checker sees them.
     pub operations: Vec<HistoryOperation>,
+    /// Further facts about each operation, in the same order.
     pub requests: Vec<Request>,
     /// Whether these are all requests since the store was empty.
     pub is_whole: bool,
@@ -185,7 +188,7 @@ impl Call<'_> {
 /// Reads the requests that end in the trace from its event `first` on, and those that still wait.
 fn read_trace(run: &Run, first: usize) -> Vec<Call<'_>> {
     // For each busy client, when it first sent its request, and how often it has timed out since.
-    let mut busy: Map<ClientId, (Stamp, u64)> = Map::new();
+    let mut busy: BTreeMap<ClientId, (Stamp, u64)> = BTreeMap::new();
     let mut calls = Vec::new();
     for event in run.events().range(first..) {
         match &event.what {
@@ -210,7 +213,7 @@ fn read_trace(run: &Run, first: usize) -> Vec<Call<'_>> {
             });
         }
         if let Some(Endpoint::Client(client)) = event.sent.first().map(|name| name.from) {
-            busy.get_or_insert(client, (stamp(event, true), 0));
+            busy.entry(client).or_insert((stamp(event, true), 0));
         }
     }
 

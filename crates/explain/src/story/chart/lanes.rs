@@ -1,13 +1,13 @@
 //! Orders the lanes by the sides of a partition, and gives each its height.
 
 use super::ChartOptions;
-use crate::collections::Set;
 use crate::i18n::say;
 use crate::layout::diagram::DiagramRow;
 use crate::layout::figure::{FONT_SIZE_MIN, LINE_HEIGHT};
 use crate::layout::history::labels::name_client;
 use crate::layout::text_width::width;
 use crate::raft::{ServerId, ServerSet};
+use std::collections::BTreeSet;
 
 /// The least and the greatest distance between two lanes.
 const PITCHES: (f64, f64) = (20.0, 130.0);
@@ -53,7 +53,7 @@ fn find_host(owner: DiagramRow) -> Option<ServerId> {
 }
 
 /// Lists the lanes from the top. Without a partition, all servers are one side.
-fn order_lanes(sides: &[ServerSet], clients: &Set<DiagramRow>) -> Vec<Lane> {
+fn order_lanes(sides: &[ServerSet], clients: &BTreeSet<DiagramRow>) -> Vec<Lane> {
     let is_split = sides.len() > 1;
     let roaming = clients.iter().filter(|it| is_split && find_host(**it).is_none());
     let mut lanes = Vec::from_iter(roaming.map(|it| Lane { owner: Some(*it), side: 0, y: 0.0 }));
@@ -77,7 +77,7 @@ fn order_lanes(sides: &[ServerSet], clients: &Set<DiagramRow>) -> Vec<Lane> {
 impl Lanes {
     pub fn new(
         sides: &[ServerSet],
-        clients: &Set<DiagramRow>,
+        clients: &BTreeSet<DiagramRow>,
         font_size: f64,
         options: ChartOptions,
     ) -> Lanes {

@@ -4,14 +4,14 @@ use super::ChartOptions;
 use super::arrow::{Arrow, read_arrival};
 use super::words::{self, Note};
 use crate::account::{Deed, has_deed};
-use crate::collections::{Map, Set, by_key};
+use crate::collections::by_key;
 use crate::layout::sides::groups;
 use crate::raft::{AppendOutcome, MessageBody, ServerSet};
 use crate::sim::{
     CutLinks, Event, EventId, EventKind, PacketContent, PacketName, Server, ServerSummary, World,
 };
 use crate::timeline::Run;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -88,7 +88,7 @@ impl Excerpt<'_> {
     pub fn splits_broadcast(&self, start: usize) -> bool {
         let (earlier, shown) = self.moments.split_at(start);
         let sender = |moment: &Moment| self.arrows[moment.arrival?].sent;
-        let earlier: Set<EventId> = earlier.iter().filter_map(sender).collect();
+        let earlier: BTreeSet<EventId> = earlier.iter().filter_map(sender).collect();
         shown.iter().filter_map(sender).any(|it| earlier.contains(&it))
     }
 }
@@ -118,9 +118,9 @@ pub(super) fn read_excerpt<'a>(
     let mut unique = 0;
     let mut is_whole = true;
     // The arrows whose sending has not been reached yet, by that event.
-    let mut unsent: Map<Option<EventId>, Vec<usize>> = Map::new();
+    let mut unsent: BTreeMap<Option<EventId>, Vec<usize>> = BTreeMap::new();
     for (place, arrow) in arrows.iter().enumerate() {
-        unsent.get_or_insert(arrow.sent, Vec::new()).push(place);
+        unsent.entry(arrow.sent).or_default().push(place);
     }
 
     let sides_before = |place: usize| {
@@ -134,12 +134,12 @@ pub(super) fn read_excerpt<'a>(
         let arrow = read_arrival(event).and_then(|(name, content)| read_arrow(name, content, Some(event)));
         let arrival = arrow.is_some().then_some(arrows.len());
         if let Some(arrow) = arrow {
-            unsent.get_or_insert(arrow.sent, Vec::new()).push(arrows.len());
+            unsent.entry(arrow.sent).or_default().push(arrows.len());
             arrows.push(arrow);
         }
         if is_later(event.id) {
             if let (Some(id), Some(change)) = (event.server, &event.change) {
-                servers[id.slot()] = ServerSummary::clone(&change.before);
+                servers[id.slot()] = *change.before;
             }
             continue;
         }

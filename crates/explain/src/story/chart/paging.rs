@@ -5,11 +5,12 @@ use super::lanes::Lanes;
 use super::moments::{Excerpt, Moment};
 use super::placement::Placement;
 use super::repeats::count_repeats;
-use crate::collections::{Set, by_key};
+use crate::collections::by_key;
 use crate::layout::diagram::{DiagramRow, event_endpoint};
 use crate::layout::figure::FONT_SIZE_MIN;
 use crate::raft::ServerSet;
 use crate::sim::EventId;
+use std::collections::BTreeSet;
 
 const FONT_SIZE_MAX: f64 = 16.0;
 /// The share of a full chart that a turn of the page clears.
@@ -123,7 +124,7 @@ impl<'a> Pager<'a> {
         let drawn = moments.iter().flat_map(|it| it.sent.iter().chain(&it.arrival));
         let ends = drawn.flat_map(|it| [arrows[*it].name.from.into(), arrows[*it].name.to.into()]);
         let owners = ends.chain(moments.iter().filter_map(|it| event_endpoint(it.event)));
-        let clients = Set::from_iter(owners.filter(|it| matches!(it, DiagramRow::Client(_))));
+        let clients = BTreeSet::from_iter(owners.filter(|it| matches!(it, DiagramRow::Client(_))));
         let whole = [ServerSet::first(servers.len() as u8)];
         let mut partitions = moments.iter().map(|it| &it.sides).chain([&self.excerpt.sides]);
         let sides = partitions.find(|it| !it.is_empty()).map_or(&whole[..], |it| it);

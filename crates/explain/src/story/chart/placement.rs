@@ -7,11 +7,11 @@ use super::moments::Moment;
 use super::repeats::may_repeat;
 use super::space::{Point, Space, slide};
 use super::words;
-use crate::collections::Map;
 use crate::layout::diagram::event_endpoint;
 use crate::layout::figure::{FONT_SIZE_MIN, Label, Rect, Tone};
 use crate::layout::text_width::{cut_end, width};
 use crate::sim::{Event, PacketName};
+use std::collections::BTreeMap;
 
 /// The room that is kept for a count of repeats, in em.
 const COUNT_WIDTH: f64 = 2.2;
@@ -55,7 +55,7 @@ pub(super) struct Placement<'a> {
     pub lanes: Lanes,
     pub marks: Vec<Mark<'a>>,
     /// The flights, by their places in `arrows`.
-    pub flights: Map<usize, Flight<'a>>,
+    pub flights: BTreeMap<usize, Flight<'a>>,
     arrows: &'a [Arrow<'a>],
     /// The width of an arrow that nothing delays.
     reach: f64,
@@ -78,7 +78,7 @@ impl<'a> Placement<'a> {
         Placement {
             lanes,
             marks: Vec::new(),
-            flights: Map::new(),
+            flights: BTreeMap::new(),
             arrows,
             reach,
             cursors,

@@ -5,10 +5,10 @@
 use super::arrow::Arrow;
 use super::moments::Moment;
 use crate::account::Deed;
-use crate::collections::Map;
 use crate::layout::diagram::{DiagramRow, event_endpoint};
 use crate::raft::MessageBody;
 use crate::sim::{EventId, EventKind, PacketContent};
+use std::collections::BTreeMap;
 
 #[derive(Default)]
 struct Exchange<'a> {
@@ -66,7 +66,7 @@ fn list_exchanges<'a>(moments: &'a [Moment<'a>], arrows: &'a [Arrow<'a>]) -> (Ve
     let find = |id: Option<EventId>| moments.binary_search_by_key(&id?, |it| it.event.id).ok();
     let mut exchanges: Vec<Exchange> = Vec::new();
     let mut owners: Vec<usize> = Vec::new();
-    let mut latest = Map::new();
+    let mut latest = BTreeMap::new();
 
     for moment in moments {
         let cause = match moment.arrival {

@@ -10,13 +10,17 @@ use crate::timeline::Run;
 /// One candidate's attempt to lead one term.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Election {
+    /// The server that asked for votes.
     pub candidate: ServerId,
+    /// The term that it wanted to lead.
     pub term: Term,
     /// The event in which the candidate voted for itself.
     pub start: EventId,
+    /// The configuration in which it needed a majority.
     pub configuration: Configuration,
     /// Whether the candidate had the entry, if the trace shows it.
     pub has_entry: Option<bool>,
+    /// Whether it became the leader.
     pub is_won: bool,
     /// The votes that the winner counted, or else all that were granted so far.
     pub granted: ServerSet,
@@ -93,6 +97,7 @@ impl Election {
         }
     }
 
+    /// Returns the servers that granted or denied their vote.
     #[must_use]
     pub fn participants(&self) -> ServerSet {
         self.granted.or(self.refused)

@@ -1,9 +1,9 @@
 //! The constraints that a run must satisfy to end in the state that the user typed.
 
 use super::log_tree::{LogBitSet, LogPrefixTree, at_most, only};
-use crate::collections::Map;
 use crate::raft::{RoleName, Term, quorum};
 use crate::sim::notation::{ClusterStatePattern, ServerPattern};
+use std::collections::BTreeMap;
 
 pub(super) struct FinalStateConstraints<'a> {
     pub(super) tree: LogPrefixTree<'a>,
@@ -47,7 +47,7 @@ impl<'a> FinalStateConstraints<'a> {
     pub(super) fn new(pattern: &'a ClusterStatePattern) -> Option<FinalStateConstraints<'a>> {
         let tree = LogPrefixTree::new(pattern.servers.iter().filter_map(|server| server.entries.as_deref()))?;
 
-        let mut terms: Map<Term, TermRequiringLeader> = Map::new();
+        let mut terms: BTreeMap<Term, TermRequiringLeader> = BTreeMap::new();
         // The longest log of each term comes last.
         for (whole, log) in tree.logs.iter().enumerate() {
             let Some(&term) = log.last() else { continue };
@@ -57,7 +57,7 @@ impl<'a> FinalStateConstraints<'a> {
 
         for (leader, server) in pattern.servers.iter().enumerate().filter(|(_, server)| server.leads()) {
             if let Some(term) = server.term {
-                terms.get_or_insert(term, TermRequiringLeader { term, leader: None, logs: None }).leader =
+                terms.entry(term).or_insert(TermRequiringLeader { term, leader: None, logs: None }).leader =
                     Some(leader);
             }
         }
@@ -68,7 +68,7 @@ impl<'a> FinalStateConstraints<'a> {
                 .iter()
                 .map(|server| FinalServerConstraints::new(server, &tree))
                 .collect(),
-            terms: terms.into_iter().map(|(_, term)| term).collect(),
+            terms: terms.into_values().collect(),
             majority: quorum::majority_of(pattern.servers.len() as u32) as usize,
             tree,
         })

@@ -12,6 +12,7 @@ pub const DECISIONS_FILE: &str = "grading-decisions.txt";
 pub enum ChoiceFate {
     /// It is today's choice with this index.
     Kept(usize),
+    /// Today's question doesn't have it.
     Removed,
     /// The teacher has yet to say.
     Unpaired,
@@ -20,8 +21,22 @@ pub enum ChoiceFate {
 /// One line of the file. It names items by the IDs of their [`Wording`](super::Wording).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Decision {
-    Same { before: String, now: String, choices: Vec<ChoiceFate> },
-    New { before: Vec<String>, now: String },
+    /// The item is the earlier one in other words.
+    Same {
+        /// The earlier item.
+        before: String,
+        /// Today's item.
+        now: String,
+        /// What became of each earlier choice.
+        choices: Vec<ChoiceFate>,
+    },
+    /// The item is a new one.
+    New {
+        /// The earlier items that it isn't.
+        before: Vec<String>,
+        /// Today's item.
+        now: String,
+    },
 }
 
 /// Returns the letter of an earlier choice; after z come aa, bb and so on. Today's choices have numbers.
@@ -76,6 +91,7 @@ impl Decision {
 pub struct Decisions {
     /// Where the teacher keeps them, for messages.
     pub file: String,
+    /// The decisions in the order of their file.
     pub lines: Vec<Decision>,
     /// Whether a changed item counts as the same if it has only one possible predecessor.
     pub assumes_same: bool,

@@ -14,8 +14,10 @@ use std::rc::Rc;
 pub const MOVES_MAX: usize = 99;
 const START: &str = "S1:L1 v1 / S2:F1 v1 / S3:F1 v1";
 
+/// Whether a move had its effect, and if not, why.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MoveOutcome {
+    /// The move had its effect.
     Done,
     /// Only a leader takes payments and copies them.
     NotLeader,
@@ -25,23 +27,30 @@ pub enum MoveOutcome {
     Forgotten,
     /// The voter refuses the candidate's log (§5.4.1).
     ShorterLog,
+    /// The same, because the candidate's last entry is from a lower term.
     OlderLog,
 }
 
 /// A move that was played.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Turn {
+    /// The player's move.
     pub played: GameMove,
+    /// Whether it had its effect.
     pub outcome: MoveOutcome,
+    /// The bank before the move.
     pub before: Rc<BankState>,
+    /// The bank after the move.
     pub after: Rc<BankState>,
 }
 
 impl Turn {
+    /// Whether the move changed nothing.
     pub fn is_idle(&self) -> bool {
         self.before == self.after
     }
 
+    /// Returns the payments that this move confirmed.
     pub fn confirmed(&self) -> &[Payment] {
         &self.after.receipts[self.before.receipts.len()..]
     }
@@ -62,6 +71,7 @@ impl Turn {
     }
 }
 
+/// One round of the game: a cluster with some of Raft's rules, and the moves so far.
 #[derive(Clone)]
 pub struct Board {
     hand: Hand,
@@ -95,30 +105,37 @@ impl Board {
         board
     }
 
+    /// Returns the rules that are in force.
     pub fn hand(&self) -> Hand {
         self.hand
     }
 
+    /// Returns the simulated run behind the board.
     pub fn run(&self) -> &Run {
         &self.run
     }
 
+    /// Returns the moves so far with their results.
     pub fn turns(&self) -> &[Turn] {
         &self.turns
     }
 
+    /// Returns the moves so far.
     pub fn moves(&self) -> Vec<GameMove> {
         self.turns.iter().map(|turn| turn.played).collect()
     }
 
+    /// Returns the bank as it is now.
     pub fn state(&self) -> &Rc<BankState> {
         self.state_after(self.turns.len())
     }
 
+    /// Returns the bank as it was after this many moves.
     pub fn state_after(&self, moves: usize) -> &Rc<BankState> {
         self.turns.iter().take(moves).next_back().map_or(&self.start, |turn| &turn.after)
     }
 
+    /// Whether a confirmed payment has vanished.
     pub fn is_won(&self) -> bool {
         self.state().find_vanished().is_some()
     }

@@ -2,6 +2,7 @@
 
 use crate::raft::{Rule, Rules};
 
+/// One of Raft's rules, as the player knows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Card {
     /// The log is persistent state (Figure 2).
@@ -10,12 +11,14 @@ pub enum Card {
     Majority,
     /// The two halves of the election restriction (§5.4.1).
     Longer,
+    /// The half that compares the terms of the last entries.
     Newer,
     /// A leader counts copies only of entries from its own term (§5.4.2).
     Fresh,
 }
 
 impl Card {
+    /// All cards, in the order of their declaration.
     pub const ALL: [Card; 5] = [Card::Disk, Card::Majority, Card::Longer, Card::Newer, Card::Fresh];
 
     /// Its name in links, stored progress and the catalogue.
@@ -55,10 +58,12 @@ impl Card {
 pub struct Hand([bool; Card::ALL.len()]);
 
 impl Hand {
+    /// Whether the player has added this rule.
     pub fn has(self, card: Card) -> bool {
         self.0[card as usize]
     }
 
+    /// Returns the hand with one more rule.
     #[must_use]
     pub fn with(mut self, card: Card) -> Hand {
         self.0[card as usize] = true;
@@ -71,6 +76,7 @@ impl Hand {
         cards.into_iter().filter(move |card| self.has(*card))
     }
 
+    /// Whether the hand has all five rules, and so is Raft.
     pub fn is_complete(self) -> bool {
         Card::ALL.into_iter().all(|card| self.has(card))
     }
@@ -86,6 +92,7 @@ impl Hand {
         Card::ALL.into_iter().filter(|card| !self.has(*card) && is_due(*card)).collect()
     }
 
+    /// Returns the simulator's rules for this hand.
     pub fn rules(self) -> Rules {
         let compares_logs = self.has(Card::Longer) || self.has(Card::Newer);
         let rules = Rules::ALL_ON.set(Rule::LogUpToDate, compares_logs);

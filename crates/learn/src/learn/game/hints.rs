@@ -15,12 +15,19 @@ const PREPARATIONS: [&str; 2] = ["e12", "e12p1c12c13"];
 /// The easiest way to beat a hand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Weakness {
+    /// A payment is only in the leader's memory.
     OneMemory,
+    /// A majority has a payment, but only in memory.
     TwoMemories,
+    /// A payment is on one disk only.
     OneCopy,
+    /// Any log can win an election.
     AnyLeader,
+    /// A log can win although its last entry is from a lower term.
     OldLeader,
+    /// A log can win although it is shorter.
     ShortLeader,
+    /// A leader commits an entry from an earlier term by counting its copies.
     Figure8,
 }
 

@@ -5,10 +5,12 @@ use std::fmt;
 
 pub(super) const SERVERS: u8 = 3;
 
+/// Returns the bank's servers.
 pub fn list_servers() -> impl Iterator<Item = ServerId> {
     ServerId::first(SERVERS)
 }
 
+/// Something that the player can make happen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GameMove {
     /// A leader takes a payment.

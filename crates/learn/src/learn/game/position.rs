@@ -11,33 +11,44 @@ const PRICES: [usize; 6] = [50, 80, 20, 30, 60, 10];
 pub struct Payment {
     /// How many payments were tried before it. Unlike its index and term, this stays the same in a replay.
     pub number: usize,
+    /// The entry's index.
     pub index: Index,
+    /// The entry's term.
     pub term: Term,
 }
 
 impl Payment {
+    /// Returns what was bought, with its price.
     pub fn name(self) -> LocalizedText {
         let item = self.number % PRICES.len();
         say!("game-payment", item, price = PRICES[item] + self.number / PRICES.len())
     }
 }
 
+/// A server, as far as the game shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BankServer {
+    /// Its name.
     pub id: ServerId,
+    /// Its current term.
     pub term: Term,
+    /// Whether it thinks that it is the leader.
     pub leads: bool,
+    /// Its entries.
     pub log: Vec<Payment>,
 }
 
+/// The whole bank at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct BankState {
+    /// The servers, in the order of their names.
     pub servers: Vec<BankServer>,
     /// The payments that a leader has committed, in that order. With a rule missing, two may have the same index.
     pub receipts: Vec<Payment>,
 }
 
 impl BankState {
+    /// Returns one of the bank's servers.
     pub fn server(&self, id: ServerId) -> &BankServer {
         &self.servers[id.slot()]
     }
@@ -47,6 +58,7 @@ impl BankState {
         self.servers.iter().any(|other| other.term > self.server(id).term)
     }
 
+    /// Returns the servers whose logs have a payment.
     pub fn holders(&self, payment: Payment) -> ServerSet {
         self.servers.iter().filter(|server| server.log.contains(&payment)).map(|server| server.id).collect()
     }

@@ -16,16 +16,23 @@ const USUAL_ROUNDS: &str = "p1r1.disk.p1e23p2c21.majority.p1c12e32p3c31c32.longe
 /// How many characters of a damaged text an error quotes.
 const QUOTED_MAX: usize = 20;
 
+/// A round that the player has finished.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WonRound {
+    /// The moves that won it.
     pub attack: Vec<GameMove>,
+    /// The rule that the player added afterwards.
     pub card: Card,
 }
 
+/// How far a player has come.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct GameProgress {
+    /// Whether the player has finished the game before.
     pub is_repeat: bool,
+    /// The finished rounds, in order.
     pub rounds: Vec<WonRound>,
+    /// The moves of the current round.
     pub moves: Vec<GameMove>,
 }
 
@@ -55,6 +62,7 @@ impl GameProgress {
         Some(GameProgress { rounds, ..GameProgress::default() })
     }
 
+    /// Returns the rules that the player has added.
     pub fn hand(&self) -> Hand {
         self.rounds.iter().map(|round| round.card).collect()
     }
@@ -64,6 +72,7 @@ impl GameProgress {
         self.is_repeat || self.hand().is_complete()
     }
 
+    /// Whether this player has come further than the other.
     pub fn is_ahead_of(&self, other: &GameProgress) -> bool {
         let rank = |it: &GameProgress| (it.is_done(), it.rounds.len(), !it.moves.is_empty());
         rank(self) > rank(other)

@@ -8,10 +8,15 @@ use crate::console::{COMMAND_EXAMPLES, COMMANDS, CommandHelp, SCRIPT_COMMANDS, W
 pub struct ReferenceRow {
     /// The name of the table that lists it.
     pub group: &'static str,
+    /// The word that one types.
     pub name: &'static str,
+    /// Other words for the same.
     pub aliases: Vec<&'static str>,
+    /// The ways to write it, with placeholders.
     pub forms: &'static [&'static str],
+    /// Lines that work as they are.
     pub examples: &'static [&'static str],
+    /// What it does, in sentences.
     pub about: String,
 }
 

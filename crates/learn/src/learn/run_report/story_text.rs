@@ -1,11 +1,11 @@
 //! Prints the story of a run, with a script's rounds and answers in their places.
 
 use super::totals::pluralise;
-use crate::collections::Set;
 use crate::console::ConsoleOutput;
 use crate::learn::lesson::scenario::{Scenario, ToldRound};
 use crate::story::{StoryLine, story};
 use crate::timeline::Run;
+use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
 /// The most events whose story is told. They are all in memory at once.
@@ -121,7 +121,7 @@ impl Story<'_> {
         let answers = self.script.iter().flat_map(|script| &script.answers);
         let mut answers = answers.filter(|(events, _)| *events <= run.world().events()).peekable();
         let all = self.list_lines();
-        let mut told = Set::new();
+        let mut told = BTreeSet::new();
         for lines in all.chunk_by(|one, next| one.is_routine && next.is_routine) {
             let shown = if lines.len() > 2 * ROUTINE_SHOWN { ROUTINE_SHOWN } else { lines.len() };
             for line in &lines[..shown] {

@@ -3,7 +3,7 @@ use crate::commands::{execute_console_line, mark_as_lesson};
 use crate::state::run_store::NoAutosave;
 use rand::rngs::Xoshiro256PlusPlus as Random;
 use rand::{RngExt, SeedableRng};
-use wavetank_base::collections::Set;
+use std::collections::BTreeSet;
 use wavetank_learn::console::ConsoleShell;
 use wavetank_raft::Payload;
 use wavetank_sim::kv::{KvCommand, KvOutput};
@@ -56,7 +56,7 @@ fn has_copies(server: &Server) -> bool {
         Payload::Command(bytes) => KvCommand::decode(bytes),
         _ => None,
     });
-    let mut seen = Set::default();
+    let mut seen = BTreeSet::default();
     commands.any(|command| !seen.insert((command.client, command.serial)))
 }
 

@@ -1,6 +1,6 @@
 //! Splits text into search terms, with stemming, synonyms and stop words.
 
-use wavetank_base::collections::Map;
+use std::collections::BTreeMap;
 use wavetank_base::spelling::nearest;
 
 /// The most words, or Chinese characters, of a phrase in a thesaurus.
@@ -10,7 +10,7 @@ const PHRASE_MAX: usize = 6;
 #[derive(Default)]
 pub struct SearchThesaurus {
     /// The term for each stemmed phrase. That of a stop word is empty.
-    terms: Map<Vec<String>, String>,
+    terms: BTreeMap<Vec<String>, String>,
 }
 
 impl SearchThesaurus {

@@ -97,7 +97,7 @@ mod tests {
     #[test]
     fn every_fault_has_a_name_of_its_own_and_a_sentence() {
         let names =
-            wavetank_base::collections::Set::from_iter(faults().map(|fault| fault_text(fault).0.to_string()));
+            std::collections::BTreeSet::from_iter(faults().map(|fault| fault_text(fault).0.to_string()));
         assert_eq!(names.len(), faults().count());
         assert!(faults().all(|fault| fault_text(fault).1.to_string().ends_with('.')));
     }

@@ -217,7 +217,7 @@ mod tests {
         listed.sort();
         assert_eq!(listed, Rule::ALL);
         let labels =
-            wavetank_base::collections::Set::from_iter(listed.iter().map(|rule| label(*rule).to_string()));
+            std::collections::BTreeSet::from_iter(listed.iter().map(|rule| label(*rule).to_string()));
         assert_eq!(labels.len(), listed.len());
     }
 }

@@ -16,7 +16,7 @@ use crate::picture::values::source::rank_shown_keys;
 use crate::state::run_store::membership::MembershipStatus;
 use crate::state::run_store::{AnimatedMovement, RunStore, SelectedItem, membership, sides};
 use crate::{commands, labels};
-use wavetank_base::collections::Map;
+use std::collections::BTreeMap;
 use wavetank_base::i18n::say;
 use wavetank_raft::{
     AppendOutcome, Configuration, Entry, Index, MessageBody, Role, RoleName, Rules, ServerId, ServerSet,
@@ -422,12 +422,12 @@ fn read_packets(
     let selected = run_store.selection().get();
 
     // Nothing moves in manual mode, so the messages on one link are lined up along it.
-    let mut on_link: Map<(Endpoint, Endpoint), f64> = Map::new();
+    let mut on_link: BTreeMap<(Endpoint, Endpoint), f64> = BTreeMap::new();
     let mut views = Vec::with_capacity(packets.len() - more);
     for packet in packets.into_iter().skip(more) {
         let name = packet.name;
         let stands = if world.is_manual() {
-            let place = on_link.get_or_insert((name.from, name.to), QUEUE_START);
+            let place = on_link.entry((name.from, name.to)).or_insert(QUEUE_START);
             *place = (*place + QUEUE_SPACING).min(1.0);
             Some(*place)
         } else if packet.held {

@@ -14,8 +14,8 @@ use crate::picture::majority_count::MajorityCount;
 use crate::picture::values::list_values;
 use crate::picture::values::source::rank_shown_keys;
 use crate::state::run_store::{RunStore, SelectedItem, membership, sides};
+use std::collections::BTreeSet;
 use std::rc::Rc;
-use wavetank_base::collections::Set;
 use wavetank_base::i18n::say;
 use wavetank_explain::story::Subject;
 use wavetank_explain::why_questions::entry_before;
@@ -213,7 +213,7 @@ pub fn read_rows(
     let leader = displayed_leader(servers, selected).filter(|_| detailed);
 
     let keys = rank_shown_keys(world);
-    let earlier: Set<u64> = pinned.into_iter().flatten().filter(|index| *index < first).collect();
+    let earlier: BTreeSet<u64> = pinned.into_iter().flatten().filter(|index| *index < first).collect();
 
     // Most logs have the same entries, and decoding a command is the costly part of a row.
     let mut texts: Vec<Option<(Payload, String)>> = Vec::new();

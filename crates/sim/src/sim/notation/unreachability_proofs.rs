@@ -9,9 +9,9 @@
 //! steps in later terms.
 
 use super::ServerShorthand;
-use crate::collections::Map;
 use crate::i18n::{LocalizedText, LocalizedTextArgument, clauses, say};
 use crate::raft::{Index, RoleName, ServerId, ServerSet, Term, quorum};
+use std::collections::BTreeMap;
 use std::fmt;
 
 /// A reason why no run of Raft reaches a state.
@@ -52,7 +52,7 @@ pub(super) fn objections_despite(
         return Vec::new();
     }
 
-    let mut judge = UnreachableReasonFinder { states, unknown, terms: Map::new(), found: Vec::new() };
+    let mut judge = UnreachableReasonFinder { states, unknown, terms: BTreeMap::new(), found: Vec::new() };
     judge.check_logs();
     // The remaining checks assume that Log Matching holds.
     if judge.found.is_empty() {
@@ -85,7 +85,7 @@ struct UnreachableReasonFinder<'a> {
     states: &'a [ServerShorthand],
     unknown: OmittedNotationFields,
     /// The terms that are known to have had a leader.
-    terms: Map<Term, TermLeaderFacts<'a>>,
+    terms: BTreeMap<Term, TermLeaderFacts<'a>>,
     found: Vec<UnreachableReason>,
 }
 
@@ -200,10 +200,9 @@ impl<'a> UnreachableReasonFinder<'a> {
     fn collect_terms(&mut self) {
         for state in self.states {
             for &term in &state.entries {
-                self.terms.get_or_insert(
-                    term,
-                    TermLeaderFacts { leader: None, before: state.entries_before_term(term) },
-                );
+                self.terms
+                    .entry(term)
+                    .or_insert(TermLeaderFacts { leader: None, before: state.entries_before_term(term) });
             }
         }
         for state in
@@ -232,7 +231,12 @@ impl<'a> UnreachableReasonFinder<'a> {
         self.terms = terms;
     }
 
-    fn check_election(&mut self, term: Term, reign: TermLeaderFacts, terms: &Map<Term, TermLeaderFacts>) {
+    fn check_election(
+        &mut self,
+        term: Term,
+        reign: TermLeaderFacts,
+        terms: &BTreeMap<Term, TermLeaderFacts>,
+    ) {
         let there: Vec<&ServerShorthand> = self.states.iter().filter(|state| state.term >= term).collect();
         let led = match reign.leader {
             Some(leader) => say!("error-term-led", leader, term),
@@ -281,7 +285,7 @@ impl<'a> UnreachableReasonFinder<'a> {
         state: &ServerShorthand,
         term: Term,
         reign: TermLeaderFacts,
-        terms: &Map<Term, TermLeaderFacts>,
+        terms: &BTreeMap<Term, TermLeaderFacts>,
     ) -> bool {
         let own = state.entries_before_term(term);
         let up_to_date = (own.last(), own.len()) <= (reign.before.last(), reign.before.len());
@@ -294,11 +298,11 @@ impl<'a> UnreachableReasonFinder<'a> {
         &self,
         state: &ServerShorthand,
         term: Term,
-        terms: &Map<Term, TermLeaderFacts>,
+        terms: &BTreeMap<Term, TermLeaderFacts>,
     ) -> bool {
         let own = state.entries_before_term(term);
         let later = (term.0 + 1)..=state.term.0;
-        let known = || terms.from(&Term(*later.start())).take_while(|(known, _)| known.0 <= *later.end());
+        let known = || terms.range(Term(*later.start())..).take_while(|(known, _)| known.0 <= *later.end());
         if later.is_empty() {
             return false;
         }
@@ -378,7 +382,7 @@ impl UnreachableReasonFinder<'_> {
             return Err(None);
         }
 
-        let mut later = self.terms.from(&Term(term.0 + 1));
+        let mut later = self.terms.range(Term(term.0 + 1)..);
         let has = |reign: &TermLeaderFacts| reign.before.get(first - 1) == Some(&term);
         if let Some((&leader, _)) = later.find(|(_, reign)| !has(reign)) {
             return Err(Some(ImpossibleCommitReason::Later(leader)));

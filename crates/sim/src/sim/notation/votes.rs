@@ -5,8 +5,8 @@ use super::example_logs::with_example_logs;
 use super::pasted::without_typed;
 use super::server_pattern::end_of;
 use super::{ServerPattern, ServerShorthand, shorthand_parser};
-use crate::collections::Set;
 use crate::raft::{RoleName, ServerId, Term};
+use std::collections::BTreeSet;
 use std::fmt;
 
 /// The servers with which a run starts, and whom each has voted for.
@@ -51,7 +51,7 @@ impl VotedState {
     /// Returns the terms that have a leader or an entry, and that another server could still win.
     pub fn list_contested_terms(&self) -> impl Iterator<Item = Term> {
         let of_entries = self.servers.iter().flat_map(|it| it.entries.iter().copied());
-        let terms = Set::from_iter(of_entries.chain(self.servers.iter().map(|it| it.term)));
+        let terms = BTreeSet::from_iter(of_entries.chain(self.servers.iter().map(|it| it.term)));
         terms.into_iter().filter(|term| self.is_contested(*term))
     }
 

@@ -18,8 +18,11 @@ pub struct TypedDuration {
 /// What is wrong with a duration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DurationError<'a> {
+    /// The number has no unit.
     NoUnit,
+    /// The text after the number is no unit of time.
     UnknownUnit(&'a str),
+    /// The text has no valid number.
     NoNumber,
 }
 

@@ -138,7 +138,7 @@ impl World {
         server.store = if kept == sessions { store } else { store.without_sessions() };
 
         server.applied = snapshot.index;
-        server.requests.begin_at(&snapshot.index.next());
+        server.requests.retain(|index, _| *index > snapshot.index);
     }
 
     /// Answers a read that did not go through the log.

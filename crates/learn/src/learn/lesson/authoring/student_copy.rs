@@ -111,7 +111,10 @@ fn check_step_without_solutions(
     copy: &Lesson,
     at: usize,
 ) -> Option<LessonError> {
-    let step = Some(&lesson.steps[at]).filter(|_| presentation.steps[at].measure.is_none())?;
+    if presentation.steps[at].measure.is_some() {
+        return None;
+    }
+    let step = &lesson.steps[at];
     let is_about_run = step.question.as_ref().is_some_and(|question| {
         question.then.is_some()
             || presentation.is_strict() && !presentation.steps[at].marked_conditions.is_empty()

@@ -4,9 +4,10 @@
 //! can be sent without end, so two equal messages stand for any number.
 
 use super::position::Position;
-use crate::collections::{self, Map};
+use crate::collections;
 use crate::raft::Index;
 use crate::sim::{Action, Packet, World};
+use std::collections::BTreeMap;
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 /// The number of equal messages that stands for any number.
@@ -16,12 +17,12 @@ pub(super) struct Visited {
     /// Whether messages are compared exactly, and in their order.
     is_ordered: bool,
     /// For each fingerprint, the messages with which it was seen.
-    seen: Map<u64, Vec<Vec<u64>>>,
+    seen: BTreeMap<u64, Vec<Vec<u64>>>,
 }
 
 impl Visited {
     pub(super) fn new(is_ordered: bool) -> Visited {
-        Visited { is_ordered, seen: Map::default() }
+        Visited { is_ordered, seen: BTreeMap::default() }
     }
 
     /// Returns false if an earlier position offers all that this one does.
@@ -32,7 +33,7 @@ impl Visited {
             false => messages.iter().all(|it| count(earlier, *it) >= count(&messages, *it).min(MANY)),
         };
 
-        let earlier = self.seen.get_or_insert(fingerprint(position), Vec::new());
+        let earlier = self.seen.entry(fingerprint(position)).or_default();
         let is_new = !earlier.iter().any(covers);
         if is_new {
             earlier.push(messages);

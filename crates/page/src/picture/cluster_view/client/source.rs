@@ -3,7 +3,7 @@
 use crate::picture::cluster_view::view_model::ClientView;
 use crate::state::run_store::{RunStore, SelectedItem, sides};
 use crate::{commands, labels};
-use wavetank_base::collections::Set;
+use std::collections::BTreeSet;
 use wavetank_base::i18n::say;
 use wavetank_explain::layout::history::is_reported;
 use wavetank_raft::ServerId;
@@ -64,9 +64,9 @@ fn was_last_request_during_cut(run: &Run) -> bool {
 }
 
 /// Returns the first local clients of `used`, those that are busy, and those of `hosts`.
-fn list_local_clients(run: &Run, used: Vec<ClientId>, hosts: Vec<ServerId>) -> Set<ClientId> {
+fn list_local_clients(run: &Run, used: Vec<ClientId>, hosts: Vec<ServerId>) -> BTreeSet<ClientId> {
     let world = run.world();
-    let mut shown = Set::default();
+    let mut shown = BTreeSet::default();
     let mut show_up_to = |count, clients: &mut dyn Iterator<Item = ClientId>| {
         while shown.len() < count
             && let Some(id) = clients.next()

@@ -150,7 +150,7 @@ fn flatten_fields(table: &[PastedTableRow]) -> Vec<FlatLine> {
     let rows = body.iter().map(|row| {
         FlatLine::new(&with_fields(&head.cells, &row.cells), [&row.sources[..], &head.sources].concat())
     });
-    Some(header).filter(|_| !indexes.is_empty()).into_iter().chain(rows).collect()
+    (!indexes.is_empty()).then_some(header).into_iter().chain(rows).collect()
 }
 
 /// Turns a table with a column for each server into one with a row for each.
