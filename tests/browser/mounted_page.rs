@@ -60,14 +60,13 @@ pub async fn click(selector: &str) {
     find(selector).await.dispatch_event(&event).unwrap();
 }
 
-/// Types a request into the client's field, and sends it.
-pub async fn write(text: &str) {
+/// Types a request into the client's field.
+pub async fn type_request(text: &str) {
     let field: HtmlInputElement = find(".ask input").await.unchecked_into();
     field.set_value(text);
     let typed = Event::new("input").unwrap();
     typed.init_event_with_bubbles("input", true);
     field.dispatch_event(&typed).unwrap();
-    press("ask").await;
 }
 
 pub fn run_for(ms: u32) {

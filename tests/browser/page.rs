@@ -1,6 +1,6 @@
 //! Checks that the page's buttons act on the cluster, and that the picture shows the result.
 
-use super::mounted_page::{click, find, find_all, press, run_for, start_over, wait_for, write};
+use super::mounted_page::{click, find, find_all, press, run_for, start_over, type_request, wait_for};
 use wasm_bindgen_test::wasm_bindgen_test;
 
 /// The servers that the picture shows in this role.
@@ -34,7 +34,8 @@ async fn play_lets_the_servers_elect_a_leader() {
 #[wasm_bindgen_test]
 async fn a_write_is_committed_in_every_log() {
     start_with_leader().await;
-    write("colour = red").await;
+    type_request("colour = red").await;
+    press("ask").await;
     run_for(500);
     wait_for(|| entries("committed"), ["colour = red"; 5]).await;
 }
@@ -62,7 +63,8 @@ async fn a_leader_that_is_cut_off_cannot_commit_and_steps_down_when_the_network_
     press("cut-off-leader").await;
     // A second click at the same place should undo the first.
     assert_eq!(find("[data-do=heal]").await.get_bounding_client_rect().x(), place);
-    write("x = 1").await;
+    type_request("x = 1").await;
+    click("[data-do=ask-side][data-side=S2]").await;
     run_for(100);
     wait_for(|| entries("open").is_empty(), false).await;
     assert_eq!(entries("committed"), [""; 0]);
@@ -71,7 +73,13 @@ async fn a_leader_that_is_cut_off_cannot_commit_and_steps_down_when_the_network_
 
     press("heal").await;
     run_for(3000);
-    wait_for(|| entries("committed"), ["x = 1"; 5]).await;
+    wait_for(|| servers("follower").len(), 4).await;
     assert_eq!(servers("leader").len(), 1);
     assert!(servers("follower").contains(&"S2".into()));
+
+    type_request("y = 2").await;
+    press("ask").await;
+    run_for(1000);
+    wait_for(|| entries("committed").iter().filter(|entry| *entry == "y = 2").count(), 5).await;
+    assert_eq!(entries("open"), [""; 0]);
 }

@@ -131,6 +131,16 @@ fn a_lesson_and_a_students_file_give_the_same_grade_however_they_were_saved() {
 }
 
 #[test]
+fn a_lesson_that_is_saved_again_as_utf_8_keeps_its_version() {
+    let lesson = "# Café\nformat: 3\nminutes: 1\n\nA client’s order.\n\n```start\nservers 3\nelect S1\n\
+                  propose S1 price=5€\npropose S1 café=crème\n```\n\n\
+                  ask: Is S1 the leader?\n- [x] Yes :: leaders = 1\n- [ ] No\nbecause: It won “term 1”.\n";
+    let copy = expect_exit(&["lesson", "export", &written("cafe.md", lesson), "--no-solutions"], 0);
+    // Answers are stored under this version, which 0.7.0 gave to the same text in Windows-1252.
+    assert!(copy.contains("assignment: e426668a\n"), "{copy}");
+}
+
+#[test]
 fn a_file_in_another_encoding_is_named_and_refused_by_every_command() {
     let file = written("polish.txt", b"# \xa3\xf3d\x9f\ncity = \xa3\xf3d\x9f\n");
     for command in ["run", "lesson check", "sheet", "check-history", "measure", "merge", "shrink"] {

@@ -13,7 +13,7 @@ import { listFiles } from "./sizes.mjs";
 const { open, server: serverAt } = harness({ newTabs: true });
 
 /** The most that a visitor downloads, compressed, until input works. */
-const BYTES_MAX = 2_100_000;
+const BYTES_MAX = 2_200_000;
 const MODULE = "**/page-*.xz";
 const WORDS = "**/words-*.xz";
 

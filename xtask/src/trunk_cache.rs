@@ -72,7 +72,8 @@ pub fn download(trunk: &Path, name: &str, version: &str, scratch: &Path, path: &
             }
             // Trunk logs to standard output, and ends with the deepest cause.
             let log = String::from_utf8_lossy(&output.stderr) + String::from_utf8_lossy(&output.stdout);
-            let cause = log.trim().lines().last().unwrap_or_default().rsplit(": ").next().unwrap_or_default();
+            let last = log.trim().lines().last().unwrap_or_default();
+            let cause = last.split_once(": ").map_or(last, |(_, cause)| cause);
             Err(format!("Trunk could not download {name}: {cause}."))
         },
     );

@@ -4,6 +4,7 @@ use crate::common;
 
 use common::*;
 use proptest::prelude::*;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 use wavetank::kv::Op;
 use wavetank::layout::diagram::{EntryLifecycleEventKind as Step, *};
@@ -121,13 +122,16 @@ proptest! {
 
     #[test]
     fn a_message_has_a_line_from_its_sending_to_its_end(diagram in any_stretch()) {
+        // A name can be used again, as by a second copy of a message, so the last mention counts.
+        let mut lines: BTreeMap<PacketName, (usize, Option<usize>)> = BTreeMap::new();
         for (place, event) in diagram.events().iter().enumerate() {
-            for &name in event.sent.iter() {
-                prop_assert_eq!(diagram.line(name).unwrap().sent_by, Some(place));
-            }
             if let EventKind::Delivered { message, .. } | EventKind::Dropped { message, .. } = event.what {
-                prop_assert_eq!(diagram.line(message).unwrap().end, Some(place));
+                lines.entry(message).and_modify(|line| line.1 = Some(place));
             }
+            lines.extend(event.sent.iter().map(|name| (*name, (place, None))));
+        }
+        for (name, (sent_by, end)) in lines {
+            prop_assert_eq!(diagram.line(name), Some(&DiagramMessageLine { sent_by: Some(sent_by), end }));
         }
     }
 

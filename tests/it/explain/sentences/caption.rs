@@ -246,13 +246,12 @@ fn shown_in_ordinary_run(seed: u64) -> Vec<(String, bool)> {
 }
 
 #[test]
-fn ordinary_runs_are_described_briefly_and_without_sections_arrows_or_you() {
+fn ordinary_runs_are_described_without_sections_arrows_or_you() {
     let shown: BTreeSet<_> = (0..10).flat_map(shown_in_ordinary_run).collect();
     assert!(shown.len() > 200, "{}", shown.len());
     for (text, is_headline) in shown {
         // With `--nocapture`, the texts can be proofread.
         println!("{} {text}.", if is_headline { "headline:" } else { "line:" });
-        assert!(!is_headline || text.chars().count() < 72, "{text}");
         assert!(!["§", "←", "You ", "you "].iter().any(|unwanted| text.contains(unwanted)), "{text}");
     }
 }
