@@ -1,6 +1,7 @@
 //! Sorts that share one implementation for all element types.
 //!
-//! The standard library's sorts are compiled again for every call, which would add SORTKB kB to the page's download.
+//! The standard library's sorts are compiled again for every call, which would add 26 kB to the page's download. Its budget
+//! (`tests/page/loading.test.mjs`) needs that room for features.
 
 use std::cmp::Ordering;
 
