@@ -52,8 +52,6 @@ pub struct PropertyChecker {
     liveness: liveness::LivenessChecker,
     stale_reads: stale_reads::StaleReads,
     violations: Vec<Violation>,
-    /// The number of server steps checked.
-    steps_checked: u64,
 }
 
 impl PropertyChecker {
@@ -73,7 +71,6 @@ impl PropertyChecker {
             liveness: liveness::LivenessChecker::new(world),
             stale_reads: Default::default(),
             violations: Vec::new(),
-            steps_checked: 0,
         };
 
         for id in world.ids() {
@@ -101,7 +98,6 @@ impl PropertyChecker {
         }
 
         let Some((id, server)) = step.server.and_then(|id| Some((id, world.server(id)?))) else { return };
-        self.steps_checked += 1;
         if let Some(disordered) = index_order::find_disordered_progress(server) {
             self.report(Property::Order, index_order::progress_finding(id, disordered), step.event, world);
         }
@@ -263,12 +259,6 @@ impl PropertyChecker {
     #[must_use]
     pub fn leaders_due(&self) -> u64 {
         self.liveness.samples_requiring_leader()
-    }
-
-    /// Returns the number of server steps checked.
-    #[must_use]
-    pub fn steps_checked(&self) -> u64 {
-        self.steps_checked
     }
 }
 

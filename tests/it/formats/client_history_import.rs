@@ -14,7 +14,7 @@ use wavetank::export::ExportFormat;
 use wavetank::export::replay_into;
 use wavetank::import::history::{ImportedHistory, read};
 use wavetank::kv::{KvOutput, Op};
-use wavetank::layout::history::{picture, svg};
+use wavetank::layout::history::HistoryChart;
 use wavetank::timeline::{Recording, RunDocument};
 
 /// A compare-and-set register under a partition, as `history.edn` has it.
@@ -268,7 +268,7 @@ fn whatever_is_changed_in_a_file_it_is_read_or_refused() {
                         LinearizabilityLimits { steps: 2000, ..LinearizabilityLimits::default() },
                         |_| true,
                     );
-                    let drawn = svg(&picture(&history, &judgement));
+                    let drawn = HistoryChart::of_file(&history, &judgement).to_svg();
                     assert!(!drawn.contains("NaN") && !drawn.contains("inf"), "{text}");
                     histories += 1;
                 }

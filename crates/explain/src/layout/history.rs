@@ -15,7 +15,6 @@ mod svg;
 pub use chart::HistoryChart;
 pub use order::{KeyOrder, OrderVerdict};
 pub use requests::{Request, RunHistory, is_reported};
-pub use svg::{drawing, svg};
 
 use crate::check::imported_history_data::ImportedHistory;
 use crate::check::linearizability::LinearizabilityReport;

@@ -44,15 +44,6 @@ impl HistoryChart {
         }
         HistoryChart { diagram: placement.diagram, figure, operations, order }
     }
-
-    /// Draws geometry of which the operations are unknown.
-    pub(super) fn of_diagram(diagram: &ClientHistoryDiagram) -> HistoryChart {
-        HistoryChart {
-            figure: draw_rows(diagram, LABEL_SIZE),
-            diagram: diagram.clone(),
-            ..HistoryChart::default()
-        }
-    }
 }
 
 fn draw_rows(diagram: &ClientHistoryDiagram, size: f64) -> Figure {

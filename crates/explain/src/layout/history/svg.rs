@@ -14,21 +14,6 @@ const FAULT: &str = "#b3261e";
 const LINE_PX: f64 = 16.0;
 const LETTER_PX: f64 = 6.8;
 
-/// Renders a self-contained SVG file, with the title, the notes and a legend.
-#[must_use]
-pub fn svg(picture: &ClientHistoryDiagram) -> String {
-    HistoryChart::of_diagram(picture).to_svg()
-}
-
-/// Renders only the rows, for callers that show the title and notes themselves.
-#[must_use]
-pub fn drawing(picture: &ClientHistoryDiagram) -> String {
-    let chart = HistoryChart::of_diagram(picture);
-    let mut out = chart.begin_svg(0.0);
-    write_figure(&mut out, &chart.figure);
-    out + "</svg>\n"
-}
-
 impl HistoryChart {
     /// Renders a self-contained SVG file, with the title, the notes and a legend.
     #[must_use]
