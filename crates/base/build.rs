@@ -1,6 +1,8 @@
 //! Decides where the English messages come from. Built in, they make every crate stale when a word changes.
 
 use std::env;
+// Cargo.toml names it only to choose its features.
+use syn as _;
 
 fn main() {
     println!("cargo::rerun-if-env-changed=WAVETANK_ENGLISH");

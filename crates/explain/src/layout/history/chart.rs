@@ -2,7 +2,7 @@
 
 use super::labels::{label_operation, label_request, label_value};
 use super::order::{as_write, is_read, precedes, revealed_value};
-use super::spacing::{BAR, ChartInput, LABEL_SIZE, MARGIN, Placement, REASON, ROW};
+use super::spacing::{BAR, ChartInput, MARGIN, Placement, REASON, ROW};
 use super::{ClientHistoryDiagram, OperationBar, OperationBarStatus};
 use crate::i18n::say;
 use crate::kv::{KvStore, Op};
