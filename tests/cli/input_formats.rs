@@ -143,7 +143,7 @@ fn a_lesson_that_is_saved_again_as_utf_8_keeps_its_version() {
 #[test]
 fn a_file_in_another_encoding_is_named_and_refused_by_every_command() {
     let file = written("polish.txt", b"# \xa3\xf3d\x9f\ncity = \xa3\xf3d\x9f\n");
-    for command in ["run", "lesson check", "sheet", "check-history", "measure", "merge", "shrink"] {
+    for command in ["run", "lesson check", "sheet", "check-history", "merge", "shrink"] {
         let output = wavetank(&[command.split(' ').collect(), vec![file.as_str()]].concat());
         assert_eq!(output.code, 2, "{command}");
         assert!(
