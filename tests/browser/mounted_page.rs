@@ -44,7 +44,7 @@ pub fn find_all(selector: &str) -> Vec<Element> {
 }
 
 /// Waits for an element to appear, and returns the first that matches.
-pub async fn find(selector: &str) -> Element {
+async fn find(selector: &str) -> Element {
     wait_for(|| (selector, !find_all(selector).is_empty()), (selector, true)).await;
     find_all(selector).remove(0)
 }

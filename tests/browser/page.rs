@@ -1,6 +1,6 @@
 //! Checks that the page's buttons act on the cluster, and that the picture shows the result.
 
-use super::mounted_page::{click, find, find_all, press, run_for, start_over, type_request, wait_for};
+use super::mounted_page::{click, find_all, press, run_for, start_over, type_request, wait_for};
 use wasm_bindgen_test::wasm_bindgen_test;
 
 /// The servers that the picture shows in this role.
@@ -59,10 +59,7 @@ async fn a_crashed_leader_is_replaced_and_returns_as_a_follower() {
 #[wasm_bindgen_test]
 async fn a_leader_that_is_cut_off_cannot_commit_and_steps_down_when_the_network_heals() {
     start_with_leader().await;
-    let place = find("[data-do=cut-off-leader]").await.get_bounding_client_rect().x();
     press("cut-off-leader").await;
-    // A second click at the same place should undo the first.
-    assert_eq!(find("[data-do=heal]").await.get_bounding_client_rect().x(), place);
     type_request("x = 1").await;
     click("[data-do=ask-side][data-side=S2]").await;
     run_for(100);

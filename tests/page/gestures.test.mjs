@@ -124,6 +124,13 @@ for (const [device, options] of [["mouse", {}], ["touch", { size: SIZES.phone, t
   });
 }
 
+test("Heal appears where Partition was", async (t) => {
+  const page = await led(t);
+  const { x } = await control(page, "cut-off-leader").boundingBox();
+  await control(page, "cut-off-leader").click();
+  assert.equal((await control(page, "heal").boundingBox()).x, x);
+});
+
 test("a tap on a server chooses nothing from the menu that it opens", async (t) => {
   const page = await led(t, { size: SIZES.phone, touch: true });
   await page.evaluate(() => {

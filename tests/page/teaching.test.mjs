@@ -174,3 +174,13 @@ test("a step that waits for an answer opens when another tab gives it", async (t
   await press(page, "lesson-back");
   assert.deepEqual([await page.locator("[name=answer][readonly]").inputValue(), await control(page, "lesson-change").count()], ["20", 0]);
 });
+
+test("a lesson on a teacher's site is read from UTF-16, and refused with its name in Windows-1250", async (t) => {
+  const lesson = "# Łódź\nformat: 3\nminutes: 1\n\nLook.\n\n```start\nservers 3\n```\n";
+  const visit = (body) => open(t, { query: "?lesson=city.md", prepare: (page) => page.route("**/city.md", (route) => route.fulfill({ body })) });
+
+  const wide = await visit(Buffer.from(`\u{FEFF}${lesson}`, "utf16le"));
+  await wide.locator(".lesson", { hasText: "Łódź" }).waitFor();
+  const polish = await visit(Buffer.from(lesson.replace("Łódź", "\xA3\xF3d\x9F"), "latin1"));
+  await polish.locator(".notice", { hasText: /city\.md.*Save it as UTF-8/ }).waitFor();
+});
