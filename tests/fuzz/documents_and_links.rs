@@ -5,8 +5,6 @@ use super::{mutated_texts, recordings, try_all};
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use proptest::prelude::*;
 use serde_json::{Value, json};
-use std::alloc::{GlobalAlloc, Layout, System};
-use std::cell::Cell;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 use wavetank::timeline::link::link_of;
@@ -19,48 +17,13 @@ use wavetank::timeline::{
 const EVENTS: u64 = 300;
 /// The memory allowed for parsing and opening one input, in bytes. It covers a few copies of a text of some
 /// hundred kB, or of a link that inflates to 4 MiB.
-const BYTES_MAX: i64 = 192 << 20;
-
-/// An allocator that tracks each thread's current and peak memory.
-struct CountingAllocator;
-
-thread_local! {
-    static NOW: Cell<i64> = const { Cell::new(0) };
-    static MOST: Cell<i64> = const { Cell::new(0) };
-}
-
-fn count(bytes: i64) {
-    // The thread-local counters may already be destroyed while a thread exits.
-    let _ = NOW.try_with(|now| {
-        now.set(now.get() + bytes);
-        MOST.with(|most| most.set(most.get().max(now.get())));
-    });
-}
-
-// SAFETY: all is done by the system's allocator; this only counts.
-unsafe impl GlobalAlloc for CountingAllocator {
-    unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        count(layout.size() as i64);
-        // SAFETY: as the caller has promised.
-        unsafe { System.alloc(layout) }
-    }
-
-    unsafe fn dealloc(&self, place: *mut u8, layout: Layout) {
-        count(-(layout.size() as i64));
-        // SAFETY: as the caller has promised.
-        unsafe { System.dealloc(place, layout) }
-    }
-}
-
-#[global_allocator]
-static MEMORY: CountingAllocator = CountingAllocator;
+const BYTES_MAX: u64 = 192 << 20;
 
 /// Runs `what`, and returns its result and its peak memory in bytes.
-fn memory_of<T>(what: impl FnOnce() -> T) -> (T, i64) {
-    let before = NOW.get();
-    MOST.set(before);
-    let value = what();
-    (value, MOST.get() - before)
+fn memory_of<T>(what: impl FnOnce() -> T) -> (T, u64) {
+    let mut value = None;
+    let memory = allocation_counter::measure(|| value = Some(what()));
+    (value.unwrap(), memory.bytes_max)
 }
 
 /// The longest time that one input has taken, in microseconds. It is printed, not asserted.
@@ -310,7 +273,7 @@ fn the_memory_of_a_thread_is_counted() {
 
 #[test]
 fn ten_million_actions_are_refused_before_they_fill_the_memory() {
-    let refuse = |text: &str, bytes_max: i64| {
+    let refuse = |text: &str, bytes_max: u64| {
         let (result, bytes) = memory_of(|| Recording::from_json(text));
         assert!(bytes < bytes_max, "{bytes} bytes");
         result.unwrap_err()

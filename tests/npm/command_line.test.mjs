@@ -84,7 +84,7 @@ const CASES = [
   ["an unknown format", `${GRADE} --format excel --out old.csv`, 2, { error: /excel/ }],
   ["a limit out of range", "wavetank lesson par two-kings --terms 0", 2, { error: /--terms/ }],
   ["text in a workbook", `${GRADE} --out marks.xlsx`, 2, { error: /--xlsx/ }],
-  ["an unknown topic", "wavetank help nothing", { native: 2, npm: 0 }, { stderr: /nothing/ }],
+  ["an unknown topic", "wavetank help nothing", 2, { stderr: /nothing/ }],
 
   ["a missing lesson", "wavetank lesson check none.md quiz.md", 2, { error: /none\.md/, stdout: /good/ }],
   ["a lesson that is too long", "wavetank lesson check long.md", { native: 2, npm: 1 }],

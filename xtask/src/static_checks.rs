@@ -128,10 +128,12 @@ fn run_lint_script(script: &str) -> TaskResult {
 }
 
 fn clippy_native() -> TaskResult {
-    let mut clippy = cargo();
-    clippy.args(["clippy", "--workspace", "--all-targets", "--features", "bench,cli,page,npm"]);
-    clippy.args(crate::testing::SLOW_PROGRAMS);
-    run(clippy.args(["--", "-D", "warnings"]))
+    // `--all-targets` leaves the slow programs out, even if they are named beside it.
+    [&["--all-targets"][..], &crate::testing::SLOW_PROGRAMS].into_iter().try_for_each(|targets| {
+        let mut clippy = cargo();
+        clippy.args(["clippy", "--workspace", "--features", "bench,cli,page,npm"]).args(targets);
+        run(clippy.args(["--", "-D", "warnings"]))
+    })
 }
 
 /// Runs clippy on the code that is built for WebAssembly: the page, the npm package, and all that
