@@ -59,7 +59,10 @@ pub fn build_release(public_url: Option<&str>) -> TaskResult<PathBuf> {
     run_timed_step("building the optimised page into dist/", "14 minutes on two busy cores", || {
         run(&mut trunk)
     })?;
-    Ok(repo_files::root().join("dist"))
+    let site = repo_files::root().join("dist");
+    // Trunk leaves its lock behind, where it would be published with the site.
+    std::fs::remove_file(site.join(".trunk-lock")).map_err(|error| format!("dist/.trunk-lock: {error}"))?;
+    Ok(site)
 }
 
 /// Builds the development page and returns its folder.
