@@ -47,7 +47,12 @@ function unlabelExcerpts() {
 }
 
 // mdBook's search reads these globals. It listens only for keys, and would miss pasted or dictated text.
-Object.assign(window, { path_to_root: "", path_to_searchindex_js: document.currentScript?.dataset.index });
+Object.assign(window, {
+  path_to_root: "",
+  path_to_searchindex_js: document.currentScript?.dataset.index,
+  // The search field is our only text field.
+  mdbook_something_else_has_focus: () => false,
+});
 addEventListener("input", ({ target }) => target?.dispatchEvent(new KeyboardEvent("keyup")));
 
 applyTheme();
