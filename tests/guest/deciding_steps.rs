@@ -66,6 +66,16 @@ fn a_stall_opens_at_the_step_that_should_have_acted() {
 }
 
 #[test]
+fn a_peer_that_gets_no_heartbeats_is_named() {
+    let hunks = "-        for peer in self.peers:\n+        for peer in self.peers[:-1]:\n";
+    let omission = "No line of this step sent a request to S5.";
+    assert_opens_at((hunks, CourseStage::Lead, "sendHeartbeats", "`heartbeat`", "[:-1]", omission));
+
+    let sentence = fail_with(hunks, CourseStage::Lead).0.verdict.sentence;
+    assert!(sentence.starts_with("S1 is the leader but sent no heartbeat to S5 for"), "{sentence}");
+}
+
+#[test]
 fn an_invalid_number_names_its_line_in_the_servers_own_spelling() {
     let hunks = "-            self.next_index[peer] = self.match_index[peer] + 1\n+            self.next_index[peer] = self.match_index[peer]\n";
     let (failure, code) = fail_with(hunks, CourseStage::Lead);
@@ -108,7 +118,7 @@ mod slow {
             "endlessMessages",
             "success True",
             "# Here",
-            "sent AppendEntries to S1.",
+            "sent AppendEntries to S2.",
         ));
     }
 }

@@ -19,6 +19,7 @@ mod lookahead_run;
 mod planted_mistakes;
 mod protocol_slips;
 mod solution_patches;
+mod stage_rules;
 mod story;
 mod third_party;
 mod timeout_units;

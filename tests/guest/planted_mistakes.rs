@@ -5,15 +5,15 @@ use crate::solution_patches::{SolutionPatch, read};
 use crate::{LIMIT, process, stage};
 use wavetank_guest::{CourseStage, GuestTestSuite};
 
-fn variants() -> Vec<SolutionPatch> {
+pub fn variants() -> Vec<SolutionPatch> {
     read(include_str!("variants.txt"))
 }
 
-fn mistakes() -> Vec<SolutionPatch> {
+pub fn mistakes() -> Vec<SolutionPatch> {
     read(include_str!("mistakes.txt"))
 }
 
-fn habits() -> Vec<SolutionPatch> {
+pub fn habits() -> Vec<SolutionPatch> {
     read(include_str!("habits.txt"))
 }
 

@@ -39,6 +39,8 @@ pub struct SolutionPatch {
     pub checks: Vec<String>,
     /// The stage that must detect the mistake, or that a legal variant affects most.
     pub stage: Option<CourseStage>,
+    /// The stage whose text the mistake goes against, and the number of the rule in that text.
+    pub rule: Option<(CourseStage, usize)>,
     /// Pairs of whole source lines and their replacements.
     pub hunks: Vec<(String, String)>,
 }
@@ -53,12 +55,14 @@ pub fn read(text: &str) -> Vec<SolutionPatch> {
                 .fold(String::new(), |all, line| all + line + "\n")
         };
         let hunks = body.split("\n@\n").map(|hunk| (lines(hunk, '-'), lines(hunk, '+'))).collect();
-        let stage = body.lines().find_map(|line| line.strip_prefix("stage "));
-        let stage = stage.map(|number| CourseStage::ALL[number.parse::<usize>().unwrap() - 1]);
+        let value = |key| body.lines().find_map(|line| line.strip_prefix(key));
+        let to_stage = |number: &str| CourseStage::ALL[number.parse::<usize>().unwrap() - 1];
+        let rule = value("rule ").and_then(|rule| rule.split_once('.'));
         SolutionPatch {
             name: name.into(),
             checks: checks.split('|').map(String::from).collect(),
-            stage,
+            stage: value("stage ").map(to_stage),
+            rule: rule.map(|(stage, nth)| (to_stage(stage), nth.parse().unwrap())),
             hunks,
         }
     };

@@ -102,14 +102,17 @@ fn a_stage_that_missed_a_situation_does_not_pass() {
 #[test]
 fn the_parts_of_a_job_give_the_reply_of_the_whole() {
     let start = own(Options::default(), &[wavetank::raft::Rule::CommitOnlyCurrentTerm]);
-    let (suite, job) = (
-        GuestTestSuite::new(&start, LIMIT, 2).stopping_early(),
-        SandboxTestJob::Test(vec![CourseStage::Vote, CourseStage::Storm]),
-    );
+    let suite = GuestTestSuite::new(&start, LIMIT, 2).stopping_early();
+    let merge = |parts: &[SandboxTestJob]| {
+        SandboxTestResult::merge(parts.iter().map(|part| part.run(&suite, &|_| ())))
+    };
+    let job = SandboxTestJob::Test(CourseStage::ALL.into());
     let parts = job.split();
-    let merged = SandboxTestResult::merge(parts.iter().map(|part| part.run(&suite, &|_| ())));
-    assert!(parts.len() > 2 && matches!(merged, SandboxTestResult::Failed(_)));
-    assert_eq!(merged, job.run(&suite, &|_| ()));
+    assert_eq!(merge(&parts), job.run(&suite, &|_| ()));
+
+    let storms = merge(&parts[6..]);
+    assert!(parts.len() > 7 && matches!(storms, SandboxTestResult::Failed(_)));
+    assert_eq!(storms, SandboxTestJob::Test(vec![CourseStage::Storm]).run(&suite, &|_| ()));
 }
 
 #[test]

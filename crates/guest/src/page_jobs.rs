@@ -21,6 +21,8 @@ const FAULT_RUNS_PER_PART: u64 = 10;
 pub enum SandboxTestJob {
     /// Runs these stages, up to the first failure.
     Test(Vec<CourseStage>),
+    /// Runs a stage's own tests, because other parts of the job run those of the earlier stages.
+    OwnTests(CourseStage),
     /// Plays the last stage's fault runs with these seeds, up to the first failure.
     Storms(Range<u64>),
     /// Looks for a fault run in which breaking the named check leads to a property violation.
@@ -192,17 +194,21 @@ impl SandboxTestJob {
     pub fn split(&self) -> Vec<SandboxTestJob> {
         let fault_run_jobs = (0..FAULT_RUNS / FAULT_RUNS_PER_PART)
             .map(|nth| SandboxTestJob::Storms(nth * FAULT_RUNS_PER_PART..(nth + 1) * FAULT_RUNS_PER_PART));
-        let parts = |&stage: &CourseStage| {
-            if stage == CourseStage::Storm {
-                fault_run_jobs.clone().collect()
+        let SandboxTestJob::Test(stages) = self else { return vec![self.clone()] };
+
+        let mut parts = Vec::new();
+        let mut previous = 0;
+        for &stage in stages {
+            if stage as u8 != previous + 1 {
+                parts.push(SandboxTestJob::Test(vec![stage]));
+            } else if stage == CourseStage::Storm {
+                parts.extend(fault_run_jobs.clone());
             } else {
-                vec![SandboxTestJob::Test(vec![stage])]
+                parts.push(SandboxTestJob::OwnTests(stage));
             }
-        };
-        match self {
-            SandboxTestJob::Test(stages) => stages.iter().flat_map(parts).collect(),
-            other => vec![other.clone()],
+            previous = stage as u8;
         }
+        parts
     }
 
     /// Runs the job, and reports its progress to `tell`.
@@ -211,15 +217,17 @@ impl SandboxTestJob {
         suite: &GuestTestSuite,
         tell: &(dyn Fn(SandboxTestProgress) + Sync),
     ) -> SandboxTestResult {
-        let progress = |stage| {
+        // The stage's own tests are the first of so many `stages`, which get equal shares of the progress.
+        let progress = |stage, stages: u64| {
             move |kind: GuestTestKind, done: u64, all: u64| {
                 // Step tests and scenarios each take about half of a stage's time.
-                let (from, share) = match kind {
-                    GuestTestKind::StepTest => (0, 50),
-                    GuestTestKind::Scenario => (50, 50),
-                    GuestTestKind::FaultRun => (0, 100),
+                let percent = match kind {
+                    GuestTestKind::StepTest => 50 * done / all / stages,
+                    GuestTestKind::Scenario => (50 + 50 * done / all) / stages,
+                    GuestTestKind::FaultRun => 100 * done / all / stages,
+                    GuestTestKind::EarlierStage => 100 * done / all,
                 };
-                tell((stage, from + share * done / all));
+                tell((stage, percent));
                 true
             }
         };
@@ -227,17 +235,21 @@ impl SandboxTestJob {
         match self {
             SandboxTestJob::Test(stages) => SandboxTestResult::merge(stages.iter().map(|&stage| {
                 tell((stage, 0));
-                SandboxTestResult::of(stage, suite.stage(stage, 0, &mut progress(stage)))
+                SandboxTestResult::of(stage, suite.stage(stage, 0, &mut progress(stage, stage as u64)))
             })),
+            SandboxTestJob::OwnTests(stage) => {
+                tell((*stage, 0));
+                SandboxTestResult::of(*stage, suite.run_own_tests(*stage, 0, &mut progress(*stage, 1)))
+            }
             SandboxTestJob::Storms(seeds) => {
                 tell((CourseStage::Storm, 100 * seeds.start / FAULT_RUNS));
                 SandboxTestResult::of(
                     CourseStage::Storm,
-                    suite.test_fault_run_range(seeds.clone(), &mut progress(CourseStage::Storm)),
+                    suite.test_fault_run_range(seeds.clone(), &mut progress(CourseStage::Storm, 1)),
                 )
             }
             SandboxTestJob::Cost(stage, check) => {
-                match suite.find_violation_after(*stage, check, &mut progress(*stage)) {
+                match suite.find_violation_after(*stage, check, &mut progress(*stage, 1)) {
                     Some(failure) => failed(*stage, failure),
                     None => SandboxTestResult::Passed(PagePassReport::default()),
                 }

@@ -5,7 +5,7 @@ use crate::raft::{Rule, ServerId};
 use crate::verdict_text::say;
 use serde::Serialize;
 
-/// A stage of the course. Its tests check only the rules that it or an earlier stage introduces.
+/// A stage of the course. It passes if its own tests and those of all earlier stages do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, serde::Deserialize)]
 #[allow(missing_docs)]
 pub enum CourseStage {
@@ -243,6 +243,7 @@ checks! {
     CountOnlyGranted Win Candidate2, TwoLeaders, Role;
     CountVotesOnce Win Candidate2, TwoLeaders, Role;
     LeadOnMajority Win Candidate2, NoLeader, Role;
+    LeaderKeepsOffice Win Figure4, Elections, Role;
     ResetTimerOnGrant Win FollowerTimeout, Elections, ElectionTimer;
     VoteTimerOnlyOnGrant Win FollowerTimeout, LateLeader, ElectionTimer;
     RandomisedTimeouts Win Election, SplitVotes, ElectionTimer;
@@ -252,7 +253,6 @@ checks! {
     CandidateStepsBack Lead Candidate3, Elections, Role;
     ResetTimerOnAppend Lead FollowerTimeout, Elections, ElectionTimer;
     AppendTimerOnlyCurrent Lead FollowerTimeout, LateElection, ElectionTimer;
-    LeaderKeepsOffice Lead Figure4, Elections, Role;
     OnlyLeaderSends Lead Append, TwoLeaders, Message;
     SendHeartbeats Lead Leader1, Elections, Message;
     DescribePreviousEntry Lead AppendArguments, LogsDiffer, Message;
@@ -262,7 +262,7 @@ checks! {
     PrevLogIndex Follow Append2, LogsDiffer, Message;
     PrevLogTerm Follow Append2, LogsDiffer, Message;
     HeartbeatChecked Follow Append2, Miscounted, Message;
-    AcceptMatchingEntries Follow AppendResults, Behind, Message;
+    AcceptMatchingEntries Lead AppendResults, Behind, Message;
     AppendOnlyNew Follow Append4, LogsDiffer, Log;
     DeleteConflicts Follow Append3, LogsDiffer, Log;
     AppendNewEntries Follow Append4, LostWrite, Log;

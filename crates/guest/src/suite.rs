@@ -56,6 +56,8 @@ pub enum GuestTestKind {
     Scenario,
     /// A cluster suffers random faults.
     FaultRun,
+    /// The tests of an earlier stage. Their progress is counted in stages.
+    EarlierStage,
 }
 
 /// Called after each test run with its kind, the number done and the total. Returns whether to continue.
@@ -69,6 +71,8 @@ pub struct GuestTestSuite<'a> {
     stops_early: bool,
     tolerance: FindingTolerance,
     timings: Mutex<BTreeMap<CourseStage, GuestTimeScale>>,
+    /// The stages and seeds whose own tests have passed, so that later stages don't repeat them.
+    passed: Mutex<BTreeSet<(CourseStage, u64)>>,
     pool: ProgramPool<GuestConnection>,
     listener: Option<FindingListener<'a>>,
     /// The latest live run, which the page's next job may continue.
@@ -86,6 +90,7 @@ impl<'a> GuestTestSuite<'a> {
             stops_early: false,
             tolerance: FindingTolerance::Habits,
             timings: Mutex::default(),
+            passed: Mutex::default(),
             pool: ProgramPool::new(),
             listener: None,
             live_run: Mutex::default(),
@@ -249,8 +254,38 @@ impl<'a> GuestTestSuite<'a> {
         StageOutcome { failure: outcome.failure.map(|failure| self.trace(failure)), ..outcome }
     }
 
-    /// Runs a stage up to its first failure. Each `seed` gives other tests.
+    /// Runs a stage's own tests and then those of the earlier stages, up to the first failure. Each `seed` gives
+    /// other tests. The outcome's counts and notes are those of the stage's own tests.
     pub fn stage(&self, stage: CourseStage, seed: u64, progress: TestProgressCallback) -> StageOutcome {
+        let outcome = self.run_own_tests(stage, seed, progress);
+        let has_passed = |stage| lock(&self.passed).contains(&(stage, seed));
+        if outcome.failure.is_some() || !has_passed(stage) {
+            return outcome;
+        }
+
+        // A stage's own tests leave out situations that earlier rules are about. In stage 3, all logs are empty.
+        for earlier in CourseStage::ALL.into_iter().filter(|it| *it < stage && !has_passed(*it)) {
+            let mut tell = |_, _, _| progress(GuestTestKind::EarlierStage, earlier as u64, stage as u64);
+            let StageOutcome { failure, others, .. } = self.run_own_tests(earlier, seed, &mut tell);
+            if let Some(mut failure) = failure {
+                failure.remarks.push(say!("verdict-earlier-stage", stage = earlier as u64).into());
+                return StageOutcome { failure: Some(failure), others, ..outcome };
+            }
+            if !has_passed(earlier) {
+                // The caller has cancelled the tests.
+                break;
+            }
+        }
+        outcome
+    }
+
+    /// Runs the tests that a stage adds to those of the earlier stages, up to the first failure.
+    pub(crate) fn run_own_tests(
+        &self,
+        stage: CourseStage,
+        seed: u64,
+        progress: TestProgressCallback,
+    ) -> StageOutcome {
         let mut tally = StageOutcomeBuilder::default();
         if stage == CourseStage::Storm {
             self.play_fault_runs(seeds(seed, FAULT_RUNS), &mut tally, progress);
@@ -258,7 +293,20 @@ impl<'a> GuestTestSuite<'a> {
             self.play_step_tests(stage, seeds(seed, RANDOM_STEP_TESTS), &mut tally, progress);
             self.play_scenarios(stage, seed, &mut tally, progress);
         }
-        self.trace_outcome(tally.finish(Some(stage)))
+
+        let is_cancelled = tally.is_cancelled;
+        let outcome = self.trace_outcome(tally.finish(Some(stage)));
+        if outcome.failure.is_none() && !is_cancelled {
+            lock(&self.passed).insert((stage, seed));
+        }
+        outcome
+    }
+
+    /// Plays only a stage's own scenarios, up to the first failure.
+    pub fn test_scenarios(&self, stage: CourseStage, seed: u64) -> StageOutcome {
+        let mut tally = StageOutcomeBuilder::default();
+        self.play_scenarios(stage, seed, &mut tally, &mut |_, _, _| true);
+        self.trace_outcome(tally.finish(None))
     }
 
     /// Plays the last stage's fault runs with these seeds, up to the first failure.

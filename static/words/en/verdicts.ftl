@@ -124,6 +124,10 @@ verdict-unsupported-timeout = An election timeout of { $ms } ms is too { $is_sho
 }
 verdict-no-first-heartbeat = { $server } won the election for term { $term } but did not immediately send a heartbeat to { $untold }
 verdict-slow-heartbeat = { $server } let { $ms } ms pass between two heartbeats to { $to }, although an election timeout can be as short as { $shortest } ms
+verdict-neglected = { $is_once ->
+    [yes] { $server } is the leader but sent no heartbeat to { $peers } for { $ms } ms
+   *[no] { $server } is the leader but keeps letting up to { $ms } ms pass between its heartbeats to { $peers }
+}. An election timeout can be as short as { $shortest } ms
 verdict-reset-for-old-leader = { $server } reset its election timer when it received { $from }'s AppendEntries from term { $term }, although it is in term { $own }
 verdict-no-reset-on-append = { $server } did not reset its election timer when it received an AppendEntries from { $from }, the leader for term { $term }. It has to reset the timer even if the logs don't match
 
@@ -276,11 +280,14 @@ verdict-scene = { $scene ->
     [singleServer] a cluster of one
     [heartbeats] our leader sends heartbeats
     [oldLeader] a replaced leader sends heartbeats
+    [idleLeader] your leader has nothing to do
+    [lostEntries] your leader's entries get lost
    *[other] { $scene }
 }
 verdict-test-drill = a drill
 verdict-test-scene = the scene “{ $name }”
 verdict-test-storm = storm { $seed }
+verdict-earlier-stage = This test is from stage { $stage }, whose rules still apply.
 
 ## A program that fails. What it did ($what, $why) is told in English
 

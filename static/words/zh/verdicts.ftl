@@ -124,6 +124,10 @@ verdict-unsupported-timeout = { $ms } ms 的选举超时太{ $is_short ->
 }
 verdict-no-first-heartbeat = { $server } 赢得了任期 { $term }，却没有立即向 { $untold } 发送心跳
 verdict-slow-heartbeat = { $server } 发给 { $to } 的两次心跳相隔 { $ms } ms，而选举超时最短只有 { $shortest } ms
+verdict-neglected = { $is_once ->
+    [yes] { $server } 是领导者，却有 { $ms } ms 没有向 { $peers } 发送心跳
+   *[no] { $server } 是领导者，发给 { $peers } 的心跳却屡次迟到，间隔长达 { $ms } ms
+}。选举超时最短只有 { $shortest } ms
 verdict-reset-for-old-leader = { $server } 已处于任期 { $own }，却因 { $from } 在任期 { $term } 的 AppendEntries 重置了选举定时器
 verdict-no-reset-on-append = { $server } 收到任期 { $term } 的领导者 { $from } 的 AppendEntries，却没有重置选举定时器。无论日志是否匹配，都要重置
 
@@ -276,11 +280,14 @@ verdict-scene = { $scene ->
     [singleServer] 只有一台服务器的集群
     [heartbeats] 我们的领导者发送心跳
     [oldLeader] 已被取代的领导者发送心跳
+    [idleLeader] 你的领导者无事可做
+    [lostEntries] 你的领导者发出的条目丢失了
    *[other] { $scene }
 }
 verdict-test-drill = 一次演练
 verdict-test-scene = 场景“{ $name }”
 verdict-test-storm = 风暴 { $seed }
+verdict-earlier-stage = 这个测试来自第 { $stage } 阶段，该阶段的规则仍然适用。
 
 ## 程序出错。具体情况（$what、$why）为英文
 

@@ -248,6 +248,7 @@ impl TestStageResult {
                 GuestTestKind::StepTest => "drills",
                 GuestTestKind::Scenario => "scenes",
                 GuestTestKind::FaultRun => "storms",
+                GuestTestKind::EarlierStage => "stages",
             };
             progress.show(|| format!("Stage {}, {stage:?}: {done} of {all} {what}", stage as u8));
             !interrupt::is_requested()

@@ -12,6 +12,10 @@ use crate::transcript_step::{FailureTranscriptStep, RecordedStepSummary};
 
 /// Connects the servers under test to a simulated cluster, and collects the problems found in them.
 pub trait GuestHost: Send + 'static {
+    /// Whether other tests judge the servers' timeouts and heartbeats directly. A split vote or a lost leader is
+    /// then only bad luck, and otherwise the only evidence of such a mistake.
+    const JUDGES_TIMERS: bool;
+
     /// Passes an input to a server under test, and returns its reaction. `None` if that ends the run.
     fn answer(&mut self, call: &GuestStepInput) -> Option<GuestStepResult>;
     /// Called after each event of the simulation.

@@ -127,6 +127,8 @@ pub struct JsonProtocolGuestHost {
 }
 
 impl GuestHost for JsonProtocolGuestHost {
+    const JUDGES_TIMERS: bool = true;
+
     fn answer(&mut self, call: &GuestStepInput) -> Option<GuestStepResult> {
         let report = self.step(call).map_err(|finding| self.finding = Some(finding)).ok()?;
         let at_us = call.world.now_us();

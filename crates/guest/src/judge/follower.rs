@@ -171,7 +171,7 @@ impl GuestStepChecker<'_> {
         let is_refused = self.answers_append(false);
         let expected = append.applied_to(&self.step.before.log);
         self.is_accepted = !is_refused && self.step.after.log == expected;
-        if is_refused || !self.answers_append(true) && !append.entries.is_empty() {
+        if is_refused || !self.answers_append(true) {
             let message = say!(
                 "verdict-append-not-accepted",
                 server = self.me,

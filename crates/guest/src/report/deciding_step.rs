@@ -50,6 +50,10 @@ pub fn find_deciding_step<'a>(
             last(&|step| sends(step) && step.after.log.last_index() == end).or_else(command)
         }
         JudgeCheck::ApplyCommitted => last(&|step| step.after.commit > step.before.commit),
+        JudgeCheck::SendHeartbeats if finding.peer.is_some() => last(&|step| {
+            let receivers = || step.sent().filter(|it| it.message.is_request()).map(|it| it.message.to);
+            step.after.leads() && receivers().next().is_some() && !receivers().any(is_peer)
+        }),
         JudgeCheck::SendHeartbeats => {
             let step = last(&|step| step.wins() || step.before.leads() && step.timer().is_some())?;
             return Some((step, LineFocus::Subjects(&[CheckSubject::Timer])));

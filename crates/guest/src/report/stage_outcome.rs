@@ -52,7 +52,7 @@ pub struct StageOutcomeBuilder {
     notes: Vec<GuestTestFinding>,
     situations: BTreeSet<RequiredTestSituation>,
     /// Whether the caller stopped the tests early.
-    is_cancelled: bool,
+    pub is_cancelled: bool,
 }
 
 pub enum DetectedFailure<T> {

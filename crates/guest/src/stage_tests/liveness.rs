@@ -1,5 +1,7 @@
 //! Liveness checks: a healthy cluster must elect a leader and replicate a command, and a stall is diagnosed.
 //! These checks wait for states and not for particular messages, so they fit any implementation.
+//!
+//! Raft makes progress only with some probability, so a check must not mistake bad luck for a stall.
 
 use crate::cluster::guest_host::GuestHost;
 use crate::cluster::test_cluster_run::GuestTestRun;
@@ -22,11 +24,12 @@ const ELECTION_US: u64 = 5 * SECOND_US;
 pub const ENTRY_US: u64 = 300_000;
 /// The time allowed for appending a command. A leader may collect commands until a timer fires or a reply comes.
 const APPEND_US: u64 = 2 * SECOND_US;
-/// How many leaders may try in turn, since a message delayed by earlier faults can depose one.
-pub const LEADERS_MAX: usize = 6;
-/// How many may try to replicate a command. This is tested hundreds of times, so with fewer tries a server that
-/// loses some leaders but passes [`keep_leader`] would sooner or later fail by chance.
-const REPLICATING_LEADERS_MAX: usize = 24;
+/// How many leaders may try in turn if heartbeats aren't judged. A message delayed by earlier faults can depose one.
+const UNJUDGED_LEADERS_MAX: usize = 6;
+/// How many leaders would be expected to stay among those that may try. None stays with a chance of e^-20.
+const EXPECTED_LEADERS: usize = 20;
+/// Election timeouts that vary by less than a message's latency split votes by design, and not by bad luck.
+const SPREAD_MIN_US: u64 = 10_000;
 
 /// Waits for a leader of a term above `after`, and reports a stall if none is elected.
 pub fn elect<H: GuestHost>(trial: &mut GuestTestRun<H>, after: Term) -> Option<ServerId> {
@@ -38,21 +41,65 @@ fn elect_from<H: GuestHost>(trial: &mut GuestTestRun<H>, least: Term) -> Option<
         trial.world.leader().filter(|it| it.node.term() >= least).map(|it| it.node.id())
     };
     let patience_us = trial.timing().scale_long(ELECTION_US);
-    if !trial.wait(patience_us, |trial| leader(trial).is_some()) {
-        let latest = trial.world.servers().iter().map(|server| server.node.term()).max().unwrap_or_default();
+    let first_term = highest_term(trial);
+    let mut is_elected = trial.wait(patience_us, |trial| leader(trial).is_some());
+    if !is_elected && highest_term(trial) > first_term && can_lose_by_chance(trial) {
+        give_head_start(trial);
+        is_elected = trial.wait(patience_us, |trial| leader(trial).is_some());
+    }
+
+    if !is_elected {
+        let latest = highest_term(trial);
         let sentence = say!("verdict-no-leader", seconds = patience_us.div_ceil(SECOND_US), latest).into();
         trial.fail(FindingSeverity::Stall, JudgeCheck::ElectLeader, None, sentence);
     }
     leader(trial).filter(|_| !trial.is_over())
 }
 
+fn highest_term<H>(trial: &GuestTestRun<H>) -> Term {
+    trial.world.servers().iter().map(|server| server.node.term()).max().unwrap_or_default()
+}
+
+/// Whether the timeouts vary enough that lost elections may be bad luck. Servers that draw a timeout only once can
+/// stay in step for any length of time.
+fn can_lose_by_chance<H: GuestHost>(trial: &GuestTestRun<H>) -> bool {
+    let timing = trial.timing();
+    H::JUDGES_TIMERS && timing.spread_us() >= timing.scale_short(SPREAD_MIN_US)
+}
+
+/// Pauses the rivals of the server with the most up-to-date log, until it has just begun an election that they
+/// can't contest.
+fn give_head_start<H: GuestHost>(trial: &mut GuestTestRun<H>) {
+    let log_end = |server: &&Server| (server.node.log().last_term(), server.node.log().last_index());
+    let Some(favourite) = running(trial).max_by_key(log_end).map(|server| server.node.id()) else { return };
+    let rivals: Vec<ServerId> = running(trial).map(|it| it.node.id()).filter(|id| *id != favourite).collect();
+    // Each rival's timer runs out during the pause, which takes it one term further.
+    let contested = highest_term(trial).next();
+
+    for &server in &rivals {
+        trial.act(Action::Pause { server });
+    }
+    let patience_us = trial.timing().scale_long(ELECTION_US);
+    trial.wait(patience_us, |trial| trial.server(favourite).node.term() > contested);
+    for server in rivals {
+        trial.act(Action::Resume { server });
+    }
+}
+
+/// How many leaders may try in turn. Heartbeats that pass their own test keep each follower from timing out at
+/// least every second time, so each further server doubles the tries that one lasting leader can take.
+fn count_tries<H: GuestHost>(trial: &GuestTestRun<H>) -> usize {
+    let followers = trial.world.servers().len() - 1;
+    if H::JUDGES_TIMERS { EXPECTED_LEADERS << followers } else { UNJUDGED_LEADERS_MAX }
+}
+
 /// Calls `goal` for one leader after another until it returns true, and returns that leader. Reports a stall
-/// after `leaders_max` leaders.
+/// once bad luck can't explain that so many were lost.
 pub fn with_a_leader<H: GuestHost>(
     trial: &mut GuestTestRun<H>,
-    leaders_max: usize,
     mut goal: impl FnMut(&mut GuestTestRun<H>, ServerId) -> bool,
 ) -> Option<ServerId> {
+    let leaders_max = count_tries(trial);
     let mut last = None;
     for _ in 0..leaders_max {
         last = Some(elect_from(trial, Term(0))?);
@@ -84,12 +131,21 @@ pub fn wait_while_leader<H: GuestHost>(
 /// Checks that some leader stays leader for several election timeouts, and returns it.
 pub fn keep_leader<H: GuestHost>(trial: &mut GuestTestRun<H>) -> Option<ServerId> {
     let for_us = trial.timing().scale_long(2 * SECOND_US);
-    with_a_leader(trial, LEADERS_MAX, |trial, leader| wait_while_leader(trial, leader, for_us, |_| false))
+    with_a_leader(trial, |trial, leader| wait_while_leader(trial, leader, for_us, |_| false))
 }
 
 /// Checks that a new command is committed on all running servers, and with `applies` also applied.
 pub fn replicate(trial: &mut GuestTestRun, applies: bool) {
-    with_a_leader(trial, REPLICATING_LEADERS_MAX, |trial, leader| {
+    replicate_with(trial, applies, propose);
+}
+
+/// Like [`replicate`], with another way to give the leader its command.
+pub fn replicate_with(
+    trial: &mut GuestTestRun,
+    applies: bool,
+    propose: fn(&mut GuestTestRun, ServerId) -> Option<Index>,
+) {
+    with_a_leader(trial, |trial, leader| {
         let Some(index) = propose(trial, leader) else { return false };
 
         let longest = trial.world.servers().iter().map(|server| server.node.log().last_index().0).max();
@@ -112,7 +168,7 @@ pub fn replicate(trial: &mut GuestTestRun, applies: bool) {
 }
 
 /// Gives the leader a new command, and waits for its index. `None` if the leader is deposed, or stalls.
-fn propose(trial: &mut GuestTestRun, leader: ServerId) -> Option<Index> {
+pub fn propose(trial: &mut GuestTestRun, leader: ServerId) -> Option<Index> {
     let before = trial.server(leader).node.log().last_index();
     let op = Op::put("last", trial.actions.len().to_string());
     trial.act(Action::Propose { server: leader, op: op.clone() });
@@ -138,7 +194,7 @@ fn propose(trial: &mut GuestTestRun, leader: ServerId) -> Option<Index> {
     index
 }
 
-fn running(trial: &GuestTestRun) -> impl Iterator<Item = &Server> {
+fn running<H>(trial: &GuestTestRun<H>) -> impl Iterator<Item = &Server> {
     trial.world.servers().iter().filter(|server| server.up)
 }
 

@@ -1,6 +1,7 @@
 //! Scenarios ("scenes" in reports): scripted tests in simulated time. They wait for states and not for
 //! particular messages, so they fit any implementation.
 
+mod heartbeat_gaps;
 mod initial_clusters;
 mod stage_scenes;
 mod timeouts;
@@ -33,7 +34,7 @@ const fn scenario(
     TestScenario { name, stage, seeds, play }
 }
 
-const SCENARIOS: [TestScenario; 20] = [
+const SCENARIOS: [TestScenario; 23] = [
     scenario("neededVote", CourseStage::Vote, 2, whole_cluster::needed_vote),
     scenario("timeouts", CourseStage::Win, 1, timeouts::all_isolated),
     scenario("grantedVotes", CourseStage::Win, 1, timeouts::granted_votes),
@@ -43,6 +44,7 @@ const SCENARIOS: [TestScenario; 20] = [
     scenario("singleServer", CourseStage::Win, 1, whole_cluster::single_server),
     scenario("heartbeats", CourseStage::Lead, 1, timeouts::heartbeats),
     scenario("oldLeader", CourseStage::Lead, 1, timeouts::old_leader),
+    scenario("idleLeader", CourseStage::Lead, 1, heartbeat_gaps::idle_leader),
     scenario("lostLeaders", CourseStage::Lead, 6, whole_cluster::lost_leaders),
     scenario("heartbeats", CourseStage::Follow, 1, timeouts::heartbeats),
     scenario("repaired", CourseStage::Follow, 2, whole_cluster::followers_are_repaired),
@@ -51,6 +53,8 @@ const SCENARIOS: [TestScenario; 20] = [
     scenario("figure8", CourseStage::Commit, 2, whole_cluster::figure_8),
     scenario("bareMajority", CourseStage::Commit, 3, whole_cluster::bare_majority),
     scenario("clients", CourseStage::Commit, 6, whole_cluster::clients),
+    scenario("lostEntries", CourseStage::Commit, 1, whole_cluster::lost_entries),
+    scenario("idleLeader", CourseStage::Commit, 1, heartbeat_gaps::idle_leader),
     scenario("singleServer", CourseStage::Commit, 1, whole_cluster::single_server),
     scenario("crash", CourseStage::Survive, 40, whole_cluster::crash),
     scenario("singleServer", CourseStage::Survive, 1, whole_cluster::single_server),

@@ -15,6 +15,8 @@ pub struct GuestTimeScale {
     /// The longest election timeout. It is at least twice the shortest, so that built-in servers can use the
     /// same range.
     pub longest_us: u64,
+    /// How long the server really waits after a heartbeat, as far as that is known.
+    pub follower_timeout: TimerRange,
     /// Whether the server polls a deadline or counts ticks, instead of setting the `election` timer.
     pub polls: bool,
     /// The server's real timeout, if it lies beyond this scale.
@@ -25,6 +27,7 @@ impl GuestTimeScale {
     pub const PAPER: GuestTimeScale = GuestTimeScale {
         shortest_us: PAPER.min_us,
         longest_us: PAPER.max_us,
+        follower_timeout: PAPER,
         polls: false,
         unsupported: None,
     };
@@ -35,9 +38,15 @@ impl GuestTimeScale {
         GuestTimeScale {
             shortest_us,
             longest_us: election.max_us.clamp(2 * shortest_us, SUPPORTED_TIMEOUTS.max_us),
+            follower_timeout: election,
             polls,
             unsupported: None,
         }
+    }
+
+    /// The width of the range from which the server draws its election timeouts.
+    pub fn spread_us(self) -> u64 {
+        self.follower_timeout.max_us.saturating_sub(self.follower_timeout.min_us)
     }
 
     /// Scales a time that has to stay well below every election timeout, such as a latency.

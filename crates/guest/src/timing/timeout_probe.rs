@@ -47,17 +47,22 @@ pub fn measure_timing(guest: &mut GuestConnection, stage: CourseStage) -> GuestT
         "type": "AppendEntries", "term": 1, "leaderId": "S2", "prevLogIndex": 0, "prevLogTerm": 0, "entries": [],
         "leaderCommit": 0,
     });
-    let messages = [(CourseStage::Win, vote), (CourseStage::Lead, heartbeat)]
+    let messages = [(CourseStage::Win, vote), (CourseStage::Lead, heartbeat.clone())]
         .into_iter()
         .filter(|(first, _)| *first <= stage);
     samples.extend(messages.filter_map(|(_, message)| sample(guest, stage, 0, Some(message))));
 
     let polls = guest.hello.uses.ticks || samples.iter().any(|sample| sample.polls);
-    let times = || samples.iter().map(|sample| sample.waited_us);
-    let measured = times().min().zip(times().max()).map(|(min_us, max_us)| TimerRange { min_us, max_us });
+    let measured = find_range(&samples);
     let election = guest.hello.election.or(measured);
     let mut timing = election
         .map_or(GuestTimeScale { polls, ..GuestTimeScale::PAPER }, |range| GuestTimeScale::new(range, polls));
+
+    if stage >= CourseStage::Lead && guest.hello.election.is_none() {
+        let after_heartbeat: Vec<_> =
+            (0..SAMPLES).map_while(|seed| sample(guest, stage, seed, Some(heartbeat.clone()))).collect();
+        timing.follower_timeout = find_range(&after_heartbeat).unwrap_or(timing.follower_timeout);
+    }
 
     timing.unsupported = election.and_then(|range| UnsupportedTimeout::find(range, polls));
     // The samples miss a timeout that outlasts them, and one that is shorter than the server's ticks.
@@ -72,6 +77,11 @@ pub fn measure_timing(guest: &mut GuestConnection, stage: CourseStage) -> GuestT
         timing.polls |= polls && timing.unsupported.is_some() && stage > CourseStage::Vote;
     }
     timing
+}
+
+fn find_range(samples: &[ElectionTimeoutSample]) -> Option<TimerRange> {
+    let times = || samples.iter().map(|sample| sample.waited_us);
+    Some(TimerRange { min_us: times().min()?, max_us: times().max()? })
 }
 
 /// Finds the server's first deadline by firing its timer at other times than it asked for.

@@ -264,6 +264,8 @@ impl GoLabHost {
 }
 
 impl GuestHost for GoLabHost {
+    const JUDGES_TIMERS: bool = false;
+
     fn answer(&mut self, call: &GuestStepInput) -> Option<GuestStepResult> {
         let (server, now_us, input) = (call.server, call.world.now_us(), self.read_input(call)?);
         self.findings.now = (call.id, now_us);

@@ -7,9 +7,7 @@ use crate::go_lab::part::GoLabPart;
 use crate::judge::GuestTestFinding;
 use crate::raft::ServerId;
 use crate::sim::Action;
-use crate::stage_tests::liveness::{
-    ENTRY_US, LEADERS_MAX, SECOND_US, keep_leader, wait_while_leader, with_a_leader,
-};
+use crate::stage_tests::liveness::{ENTRY_US, SECOND_US, keep_leader, wait_while_leader, with_a_leader};
 use crate::stages_and_checks::{FindingSeverity, JudgeCheck};
 use crate::verdict_text::say;
 
@@ -40,7 +38,7 @@ pub fn recover(trial: &mut GoLabTestRun, part: GoLabPart) {
 /// Submits a command, and reports a stall unless all servers apply it, or a retry, in time.
 pub fn replicate(trial: &mut GoLabTestRun) {
     let work_max = trial.host().count_steps() + RECOVERY_WORK_MAX;
-    with_a_leader(trial, LEADERS_MAX, |trial, leader| {
+    with_a_leader(trial, |trial, leader| {
         let timing = trial.timing();
         let commands = trial.actions.iter().filter(|it| matches!(it.action, Action::Propose { .. })).count();
         let patience_us = timing.scale_long(5 * SECOND_US) + timing.scale_short(ENTRY_US) * commands as u64;

@@ -3,14 +3,14 @@
 use super::initial_clusters::{guest_cluster, mixed_cluster, parse_state, sole_candidate};
 use crate::cluster::guest_host::GuestHost;
 use crate::cluster::protocol_host::GuestUnderTest;
-use crate::cluster::test_cluster_run::GuestTestRun;
+use crate::cluster::test_cluster_run::{GuestTestRun, empty_followers};
 use crate::judge::GuestTestFinding;
 use crate::kv::Op;
 use crate::program::process::lock;
 use crate::raft::{MessageBody, ServerId, ServerSet, Term, TimerRange};
 use crate::report::failure_report::FindingDescription;
 use crate::sim::{Action, NetworkLinkOptions, Workload};
-use crate::stage_tests::liveness::{SECOND_US, elect, keep_leader, replicate};
+use crate::stage_tests::liveness::{SECOND_US, elect, keep_leader, propose, replicate, replicate_with};
 use crate::stages_and_checks::{CourseStage, JudgeCheck, MistakeConsequence};
 use crate::verdict_text::say;
 use std::collections::BTreeMap;
@@ -162,6 +162,19 @@ pub fn figure_8(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
     keep_leader(&mut trial);
     ServerId::new(5).map(|server| trial.act(Action::Restart { server }));
     replicate(&mut trial, true);
+    trial
+}
+
+/// A command's first requests are lost, and no further command makes the leader send it again.
+pub fn lost_entries(examinee: GuestUnderTest, seed: u64) -> GuestTestRun {
+    let mut trial = sole_candidate(examinee, seed, &empty_followers(3));
+    replicate_with(&mut trial, true, |trial, leader| {
+        isolate(trial, leader);
+        let index = propose(trial, leader);
+        trial.advance_by(trial.timing().shortest_us / 2);
+        trial.act(Action::Heal);
+        index
+    });
     trial
 }
 

@@ -18,6 +18,8 @@ enum StepTestInstruction {
     BecomesCandidate,
     /// S1 starts an election and collects votes until it wins.
     Wins,
+    /// S1's election timer runs out, even if S1 is the leader.
+    TimesOut,
     /// Time passes until S1's next heartbeat.
     Heartbeat,
     Command,
@@ -141,6 +143,7 @@ fn vote_counting_cases(servers: u8) -> Vec<StepTestCase> {
         case(&equal, &[&[BecomesCandidate], &each(Sends), &outvoted, &each(GetsLate)]),
         case(&ahead, &[&[BecomesCandidate, RoundTrip(2)]]),
         case(&equal, &[&[BecomesCandidate, Restarts]]),
+        case(&equal, &[&[Wins, TimesOut]]),
     ]
 }
 
@@ -273,6 +276,7 @@ impl StepTestMoveRecorder {
                 self.execute(BecomesCandidate);
                 self.ask_until(|role, _| role == RoleName::Leader);
             }
+            TimesOut => self.time_out(),
             Heartbeat => self.play(StepTestMove::Wait),
             Command => self.play(StepTestMove::Propose(id(1))),
             Restarts => self.play(StepTestMove::Restart),
