@@ -184,11 +184,13 @@ impl PropertyChecker {
     /// Passes a client's call or response to the linearizability check.
     fn check_client(&mut self, world: &World, step: &StepFactsForChecker) {
         let Some(client) = step.client.and_then(|id| world.client(id)) else { return };
-        if let Some(finding) = self.linearizability.check_client(client, step.event) {
+        let finding = self.linearizability.check_client(client, step.event);
+        let is_inconsistent = finding.is_some();
+        if let Some(finding) = finding {
             self.report(Property::Linearizability, finding, step.event, world);
         }
         let is_broken = !self.violations.is_empty() || world.rules() != Rules::ALL_ON;
-        self.stale_reads.check(client, world, &self.leader_completeness, is_broken);
+        self.stale_reads.check(client, world, &self.leader_completeness, is_broken, is_inconsistent);
     }
 
     /// Records a violation if it is the property's first. Later ones are often just its consequences.

@@ -10,7 +10,7 @@ use wavetank::check::linearizability::{LinearizabilityVerdict, STEPS, check};
 use wavetank::export::{history, replay_into};
 use wavetank::kv::{KvOutput, Op};
 use wavetank::raft::{ReadMode, Rule};
-use wavetank::sim::{Action, Endpoint, RequestOutcome, Setup};
+use wavetank::sim::{Action, ClientId, Endpoint, RequestOutcome, Setup};
 use wavetank::timeline::Run;
 
 const LED: &str = "S1:L2 2 / S2:F2 2 / S3:F2 2";
@@ -169,4 +169,30 @@ fn what_is_proposed_while_somebody_reads_may_be_read_where_time_is_frozen() {
     client_by_hand(&mut run);
     assert_eq!(outcome(&run), Some(value("7")));
     assert_eq!(broken(&run), []);
+}
+
+#[test]
+fn a_read_is_marked_as_stale_only_if_it_violates_the_property() {
+    let mut marks = Vec::new();
+    for delay_ms in 0..40 {
+        let mut run = state_with(&without(&Setup::new(3, 1), &[Rule::ReadConfirmed]), LED);
+        assert_eq!(ask(&mut run, put("y", "1")), RequestOutcome::Done(KvOutput::Done));
+        act(&mut run, groups("1 23"));
+        elect(&mut run, 3);
+        act(&mut run, Action::Submit { op: put("x", "1"), to: Some(s(3)), mode: None, client: None });
+        until(&mut run, 1000, "the commit", |run| server(run, 3).store.get("x").is_some());
+
+        // The confirmation is on its way at first.
+        wait(&mut run, delay_ms);
+        let reader = ClientId::local_to(s(1));
+        let mode = Some(ReadMode::ReadIndex);
+        act(&mut run, Action::Submit { op: get(), to: None, mode, client: Some(reader) });
+        wait(&mut run, 100);
+
+        let read = run.world().client(reader).unwrap().finished.back().unwrap();
+        let is_marked = run.checker().stale_read(read).is_some();
+        assert_eq!(is_marked, broken(&run) == [Property::Linearizability], "{delay_ms} ms");
+        marks.push(is_marked);
+    }
+    assert_ne!(marks.first(), marks.last());
 }

@@ -1,5 +1,6 @@
 //! Notes the reads that return a value which a committed write had replaced before they began. That is no
-//! violation by itself: a local read may be stale (D6.4).
+//! violation by itself: a local read may be stale (D6.4). Any other read is stale only if it isn't linearizable,
+//! because it may miss a committed write that no client knows about yet (§8).
 
 use super::leader_completeness::LeaderCompletenessChecker;
 use super::segmented_vec::SegmentedVec;
@@ -20,9 +21,16 @@ pub struct StaleRead {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct StaleReads {
-    /// For each client with a watched read, its serial number, and the committed state when it began.
-    pending: BTreeMap<ClientId, (u32, CommittedState)>,
+    pending: BTreeMap<ClientId, WatchedRead>,
     found: SegmentedVec<StaleRead>,
+}
+
+#[derive(Clone, Debug)]
+struct WatchedRead {
+    serial: u32,
+    mode: ReadMode,
+    /// The committed state when the read began.
+    state: CommittedState,
 }
 
 /// The state machine after a prefix of the committed log.
@@ -56,17 +64,20 @@ impl CommittedState {
 
 impl StaleReads {
     /// Follows a client's step. Unless Raft `is_broken`, only reads that ask no majority can be stale.
+    /// `is_inconsistent` says whether the step brought an answer that isn't linearizable.
     pub(super) fn check(
         &mut self,
         client: &Client,
         world: &World,
         log: &LeaderCompletenessChecker,
         is_broken: bool,
+        is_inconsistent: bool,
     ) {
         if let Some(done) = client.finished.back()
-            && self.pending.get(&client.id).is_some_and(|(serial, _)| *serial == done.serial)
-            && let Some((_, state)) = self.pending.remove(&client.id)
-            && let Some(stale) = judge(done, state, log)
+            && self.pending.get(&client.id).is_some_and(|read| read.serial == done.serial)
+            && let Some(read) = self.pending.remove(&client.id)
+            && (read.mode == ReadMode::Local || is_inconsistent)
+            && let Some(stale) = judge(done, read.state, log)
         {
             self.found.insert(stale, |read| read.request);
         }
@@ -77,7 +88,7 @@ impl StaleReads {
             && !self.pending.contains_key(&client.id)
             && let Some(state) = CommittedState::latest(world, log)
         {
-            self.pending.insert(client.id, (call.serial, state));
+            self.pending.insert(client.id, WatchedRead { serial: call.serial, mode: call.mode, state });
         }
     }
 
