@@ -99,8 +99,16 @@ fn text_around_a_state_is_reported_and_changes_nothing() {
     let mut misread = Vec::new();
     for _ in 0..TEXTS {
         let logs = generate_logs(&mut dice);
-        let state =
-            write_state(&logs, NAMES.choose(&mut dice).unwrap(), SPELLINGS.choose(&mut dice).unwrap());
+        let (names, spelling) = (NAMES.choose(&mut dice).unwrap(), SPELLINGS.choose(&mut dice).unwrap());
+        let state = write_state(&logs, names, spelling);
+        if names[0] == "Alpha" && spelling.between.is_empty() {
+            // `Alpha: 112` looks just like `Room: 112`.
+            assert!(
+                ClusterStatePattern::parse(&state).unwrap_err().contains("if it is a heading"),
+                "{state}"
+            );
+            continue;
+        }
         let bare = ClusterStatePattern::parse(&state).unwrap_or_else(|why| panic!("{state}\n{why}"));
         let read = bare.filled().into_iter().map(|server| server.entries.iter().map(|term| term.0).collect());
         assert_eq!(read.collect::<Vec<Vec<u64>>>(), logs, "{state}");
@@ -139,6 +147,22 @@ fn text_around_a_state_is_reported_and_changes_nothing() {
     println!("{answered} of {TEXTS} answered");
     assert!(misread.is_empty(), "{}", misread.join("\n=====\n"));
     assert!(answered * 10 >= TEXTS * 9, "{answered} of {TEXTS}");
+}
+
+#[test]
+fn a_heading_with_a_number_is_skipped_or_asked_about_but_never_counted() {
+    let logs = [vec![1, 1, 2], vec![1, 1], vec![1, 1, 3]];
+    for heading in ["Round: 1", "Attempt: 12", "Trial = 1", "Room: 112", "Q: 1", "Round 11"] {
+        for (names, spelling) in NAMES.iter().flat_map(|names| SPELLINGS.iter().map(move |it| (names, it))) {
+            let state = write_state(&logs, names, spelling);
+            for text in [format!("{heading}\n{state}"), format!("{state}\n{heading}")] {
+                match ClusterStatePattern::parse(&text) {
+                    Ok(pattern) => assert_eq!(pattern.filled().len(), logs.len(), "{text}"),
+                    Err(why) => assert!(why.starts_with("line "), "{text}\n{why}"),
+                }
+            }
+        }
+    }
 }
 
 #[test]

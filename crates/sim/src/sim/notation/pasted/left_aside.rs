@@ -47,11 +47,7 @@ pub(super) fn check_left_aside(
     numbering: Option<&ServerNumbering>,
 ) -> Result<(), PastedTextError> {
     // One server may be called "other".
-    let is_group = |row: &&PastedServerRow| {
-        let words = list_words(row.name());
-        has_any(&words, &REST) || has_any(&words, &["followers"])
-    };
-    if let Some(row) = rows.iter().find(is_group) {
+    if let Some(row) = rows.iter().find(|row| is_group(row)) {
         return Err(row.refuse(say!("error-state-group", part = row.text.as_str())));
     }
 
@@ -158,6 +154,12 @@ fn list_words(text: &str) -> Vec<String> {
 
 fn has_any(words: &[String], known: &[&str]) -> bool {
     words.iter().any(|word| known.contains(&word.as_str()))
+}
+
+/// Whether a row's name stands for several servers.
+pub(super) fn is_group(row: &PastedServerRow) -> bool {
+    let words = list_words(row.name());
+    has_any(&words, &REST) || has_any(&words, &["followers"])
 }
 
 fn names_group(words: &[String]) -> bool {

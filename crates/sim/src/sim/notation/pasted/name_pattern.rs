@@ -2,6 +2,7 @@
 
 use super::super::read_terms;
 use super::super::shorthand_parser::{ANY, EMPTY};
+use super::left_aside::is_group;
 use super::line_splitting::{first_word, signs_outside_brackets};
 use super::prose::{self, split_numbers, split_words};
 use super::server_field_parser;
@@ -139,20 +140,25 @@ impl ServerRowPattern {
         self.series.is_none() && row.has_colon && has_name(row) && prose::has_long_word(first_word(&row.log))
     }
 
-    /// Whether a row that fits may as well be a heading: its name is in no series, and its log is like no other.
-    /// Only the outermost rows with free names are in doubt.
+    /// Whether a row that fits may as well be a heading: neither its name nor its log shows that it is a server.
+    /// Of the rows with free names or letters, only the outermost are in doubt.
     pub(super) fn is_doubtful(&self, row: &PastedServerRow, is_outermost: bool) -> bool {
         let numbers = |row: &PastedServerRow| -> Vec<u64> {
             split_numbers(&row.log).filter_map(|digits| digits.parse().ok()).collect()
         };
         let is_blank = row.evidence() == LogEvidence::Blank;
         let is_digit = row.log.len() == 1 && numbers(row).len() == 1;
+        // `Round: 1` looks just like `Gamma: 1`, but not like `Gamma: [1]` or `Gamma (term 2): 1`.
+        let is_bare_number = row.log.parse::<u64>().is_ok() && row.facts.is_empty() && !row.text.contains('[');
         if let Some(series) = &self.series {
+            if self.is_in_series(row) {
+                return is_outermost && is_bare_number && !series.is_numbered && !self.has_neighbour(row);
+            }
             // `Leader: 2` beside S1 and S2 may name one of them.
             let may_name_server = is_digit && series.is_numbered && series.stem != "follower";
             return NameSeries::of(row).is_none() && (is_blank || may_name_server);
         }
-        if !is_outermost || is_named_by_role(row) {
+        if !is_outermost || is_named_by_role(row) || is_group(row) {
             return false;
         }
 
@@ -161,12 +167,17 @@ impl ServerRowPattern {
         let is_far = |term: u64| highest.is_some_and(|highest| term > highest + 1);
         match numbers(row)[..] {
             [] => is_blank,
-            [_] if self.is_marked => !self.begins_like_another(row),
-            // `Round 1` looks just like `Gamma 1`.
-            [_] => is_digit || !self.begins_like_another(row),
+            [_] => is_bare_number || !row.text.contains('[') && !self.begins_like_another(row),
             // A date ends in a number far above all terms.
             [.., last] => row.evidence() != LogEvidence::Entries && is_far(last),
         }
+    }
+
+    /// Whether another row has the letter before or after this one's, which `Q` doesn't have beside A and B.
+    fn has_neighbour(&self, row: &PastedServerRow) -> bool {
+        let letter = |row: &PastedServerRow| row.name().chars().next_back().map_or(0, u32::from);
+        let is_next = |other| letter(other).abs_diff(letter(row)) == 1;
+        !row.name().ends_with(|it: char| it.is_ascii_alphabetic()) || self.rows.iter().any(is_next)
     }
 
     fn begins_like_another(&self, row: &PastedServerRow) -> bool {
