@@ -1,4 +1,4 @@
-// No key of an argument is ignored without a word.
+// No key of an argument is ignored.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -8,12 +8,6 @@ import { load } from "./lib.mjs";
 
 const { Simulation } = await load("node.js");
 const RANGE = { minUs: 200_000, maxUs: 400_000 };
-
-function collectWarnings(t) {
-  const warnings = [];
-  t.mock.method(console, "warn", (warning) => warnings.push(warning));
-  return warnings;
-}
 
 /** Yields a copy of the value for each object in it, with the key `typo` in that object. */
 function* withTypo(value) {
@@ -47,28 +41,21 @@ test("a range with only unknown keys is refused, with the right ones", () => {
   assert.throws(() => run.act({ setDisk: { server: "S1", lies: false, fsync: range } }), expected);
 });
 
-test("other unknown keys get a warning, and change nothing", (t) => {
-  const warnings = collectWarnings(t);
-  const run = new Simulation({ options: { election: { minMs: 1, maxUs: 400_000 }, fsync: {} } });
-  assert.deepEqual(run.recording().setup.options.election, { minUs: 150_000, maxUs: 400_000 });
-  assert.ok(run.runUntil("leaders = 1", { within: 1 }));
-  assert.equal(run.events({ count: 1 }).length, run.eventCount);
-  assert.deepEqual(warnings, [
-    "wavetank: `election` ignores the key `minMs`. A range takes `minUs` and `maxUs`, in microseconds.",
-    "wavetank: `runUntil` ignores the key `within`. It takes `withinMs`.",
-    "wavetank: `events` ignores the key `count`. It takes `from` and `limit`.",
-  ]);
+test("a misspelt key is refused beside right ones too", () => {
+  const refusal = (key) => ({ code: "BAD_ARGUMENT", message: new RegExp(`\`${key}\`. .* takes`) });
+  assert.throws(() => new Simulation({ options: { election: { minMs: 1, maxUs: 400_000 } } }), refusal("minMs"));
+  const run = new Simulation({ options: { election: { maxUs: 400_000 }, fsync: {} } });
+  assert.throws(() => run.runUntil("leaders = 1", { within: 1 }), refusal("within"));
+  assert.throws(() => run.events({ count: 1 }), refusal("count"));
 });
 
-test("an unknown key at any depth of any argument gets an error or a warning", (t) => {
-  const warnings = collectWarnings(t);
+test("an unknown key at any depth of any argument gets an error", () => {
   const run = new Simulation();
   run.act({ setDisk: { server: "S1", lies: false, fsync: RANGE } });
   const recording = run.recording();
   const actions = [...ACTIONS, { setOptions: recording.setup.options }, { setLink: { link: { latency: RANGE } } }];
   const calls = [
     [(setup) => new Simulation(setup), { ...recording.setup, servers: 1, start: { state: "S1:F1 1" } }],
-    [(source) => Simulation.from(source), recording],
     [(limits) => Simulation.reach("S1:L2 / S2:L2 / S3:F2", limits), { terms: 2 }],
     [(options) => run.runUntil(() => true, options), { withinMs: 1 }],
     [(options) => run.events(options), { from: 0, limit: 1 }],
@@ -76,28 +63,24 @@ test("an unknown key at any depth of any argument gets an error or a warning", (
     ...actions.map((action) => [(given) => run.act(given), JSON.parse(JSON.stringify(action).replace("MESSAGE", "S1>S2@1"))]),
   ];
   for (const [call, argument] of calls) {
-    assert.deepEqual([findComplaint(call, argument), warnings], [undefined, []]);
-    for (const changed of withTypo(argument)) assert.ok(findComplaint(call, changed) ?? warnings.pop(), JSON.stringify(changed));
+    assert.equal(findComplaint(call, argument), undefined);
+    for (const changed of withTypo(argument)) assert.ok(findComplaint(call, changed), JSON.stringify(changed));
   }
 });
 
-test("a stored run with an unknown key opens as a file, a link and an object", (t) => {
-  const warnings = collectWarnings(t);
+test("a stored run with an unknown key opens as a file, a link and an object", () => {
   const run = new Simulation({ options: { election: RANGE } });
   run.runFor(1000);
   const text = JSON.stringify(run.recording()).replace('"minUs"', '"note":1,"minUs"');
   for (const source of [text, `w1.${deflateSync(text).toString("base64url")}`, JSON.parse(text)]) {
     assert.equal(Simulation.from(source).digest(), run.digest());
   }
-  assert.equal(warnings.length, 1);
 });
 
-test("a recording with an incomplete range is refused as a recording, and gets no default", (t) => {
-  const warnings = collectWarnings(t);
+test("a recording with an incomplete range is refused as a recording, and gets no default", () => {
   const stored = new Simulation().recording();
   stored.setup.options.election = { minMs: 1000 };
   for (const source of [JSON.stringify(stored), stored]) {
     assert.throws(() => Simulation.from(source), { code: "BAD_RECORDING", message: /missing field `minUs`/ });
   }
-  assert.match(warnings.join(), /ignores the key `minMs`/);
 });

@@ -41,11 +41,12 @@ function guarded(work) {
 
 /**
  * @param {string} method
- * @param {object} ignored The options that the method does not know.
+ * @param {object} unknown The options that the method does not know.
  * @param {string} known
  */
-function warnOfKeys(method, ignored, known) {
-  for (const key of Object.keys(ignored)) console.warn(`wavetank: \`${method}\` ignores the key \`${key}\`. It takes ${known}.`);
+function refuseKeys(method, unknown, known) {
+  const [key] = Object.keys(unknown);
+  if (key !== undefined) throw new WavetankError("BAD_ARGUMENT", `\`${method}\` has no option \`${key}\`. It takes ${known}.`);
 }
 
 export class Simulation {
@@ -106,8 +107,8 @@ export class Simulation {
     return this.#do((core) => core.runFor(ms));
   }
 
-  runUntil(goal, { withinMs = 60_000, ...ignored } = {}) {
-    warnOfKeys("runUntil", ignored, "`withinMs`");
+  runUntil(goal, { withinMs = 60_000, ...unknown } = {}) {
+    refuseKeys("runUntil", unknown, "`withinMs`");
     if (typeof goal !== "function") return this.#do((core) => core.runUntil(goal, withinMs));
     const untilMs = this.#do((core) => core.after(withinMs));
     while (!goal(this)) {
@@ -124,8 +125,8 @@ export class Simulation {
     return this.#do((core) => core.state());
   }
 
-  events({ from = 0, limit, ...ignored } = {}) {
-    warnOfKeys("events", ignored, "`from` and `limit`");
+  events({ from = 0, limit, ...unknown } = {}) {
+    refuseKeys("events", unknown, "`from` and `limit`");
     return this.#do((core) => core.events(from, limit));
   }
 

@@ -2,7 +2,7 @@
 //! package.
 
 use super::args;
-use super::unknown_keys::UnknownKeys;
+use super::unknown_keys::describe_unknown_key;
 use crate::i18n::say;
 use crate::json;
 use crate::sim::{Action, Event, SimOptions};
@@ -11,7 +11,6 @@ use js_sys::{BigInt, Error, JSON, Reflect};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::closure::Closure;
-use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 
 /// The error codes:
@@ -28,12 +27,6 @@ pub const EVENTS_MAX: usize = 1000;
 
 /// The result of an API call: a value, or an error with a `code`.
 pub type JsResult = Result<JsValue, JsValue>;
-
-#[wasm_bindgen]
-extern "C" {
-    #[wasm_bindgen(js_namespace = console, js_name = warn)]
-    fn console_warn(message: &str);
-}
 
 /// Creates a JavaScript `WavetankError` with a `code` and a `message`.
 #[must_use]
@@ -80,31 +73,15 @@ pub fn json(value: &JsValue) -> String {
     text.ok().and_then(|text| JsValue::from(text).as_string()).unwrap_or_default()
 }
 
-fn warn_of(unknown: &UnknownKeys) {
-    for warning in &unknown.warnings {
-        console_warn(&format!("wavetank: {warning}"));
-    }
-}
-
-/// Like [`json()`], for an argument that may hold options. Warns of keys that will be ignored, and fails if a
-/// range has no others.
+/// Like [`json()`], for an argument that may hold options. Fails if a key would be ignored.
 pub(crate) fn checked_json(value: &JsValue) -> Result<String, JsValue> {
     let text = json(value);
-    let unknown = UnknownKeys::find(&text);
-    if let Some(why) = unknown.error {
-        return Err(error("BAD_ARGUMENT", &why));
-    }
-    warn_of(&unknown);
-    Ok(text)
+    describe_unknown_key(&text).map_or(Ok(text), |why| Err(error("BAD_ARGUMENT", &why)))
 }
 
-/// Returns the text of a run. An object may be a stored file that was parsed, so its keys get only warnings.
+/// Returns the text of a run. An object may be a stored file that was parsed, so its ranges may have extra keys.
 pub(crate) fn run_text(value: &JsValue) -> String {
-    value.as_string().unwrap_or_else(|| {
-        let text = json(value);
-        warn_of(&UnknownKeys::find(&text));
-        text
-    })
+    value.as_string().unwrap_or_else(|| json(value))
 }
 
 /// Parses an action, in any form that [`args::action`] accepts.

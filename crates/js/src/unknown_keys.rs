@@ -6,46 +6,25 @@
 
 use crate::i18n::say;
 use crate::spelling::shortened;
-use serde_json::{Map, Value};
+use serde_json::Value;
 
 /// The fields of options and actions that hold a range.
 const RANGES: [&str; 3] = ["election", "fsync", "latency"];
 const RANGE_KEYS: [&str; 2] = ["minUs", "maxUs"];
 
-/// The messages about an argument's unknown keys.
-#[derive(Default)]
-pub struct UnknownKeys {
-    /// One for each key.
-    pub warnings: Vec<String>,
-    /// For the first range with only unknown keys, all of which would be ignored.
-    pub error: Option<String>,
+/// Returns a message about the first unknown key. Invalid JSON is left for its parser to report.
+pub fn describe_unknown_key(json: &str) -> Option<String> {
+    find("", &serde_json::from_str(json).ok()?)
 }
 
-impl UnknownKeys {
-    /// Invalid JSON is left for its parser to report.
-    pub fn find(json: &str) -> UnknownKeys {
-        let mut found = UnknownKeys::default();
-        found.visit("", &serde_json::from_str(json).unwrap_or_default());
-        found
-    }
-
-    fn visit(&mut self, name: &str, value: &Value) {
-        match value {
-            Value::Object(range) if RANGES.contains(&name) => self.check_range(name, range),
-            Value::Object(fields) => fields.iter().for_each(|(name, field)| self.visit(name, field)),
-            Value::Array(items) => items.iter().for_each(|item| self.visit("", item)),
-            _ => {}
+fn find(name: &str, value: &Value) -> Option<String> {
+    match value {
+        Value::Object(range) if RANGES.contains(&name) => {
+            let key = range.keys().find(|key| !RANGE_KEYS.contains(&key.as_str()))?;
+            Some(say!("error-range-key", name, key = shortened(key.clone())).into())
         }
-    }
-
-    fn check_range(&mut self, name: &str, range: &Map<String, Value>) {
-        let has_known_key = RANGE_KEYS.iter().any(|key| range.contains_key(*key));
-        for key in range.keys().filter(|key| !RANGE_KEYS.contains(&key.as_str())) {
-            let key = shortened(key.clone());
-            if !has_known_key && self.error.is_none() {
-                self.error = Some(say!("error-range-key", name, key = key.clone()).into());
-            }
-            self.warnings.push(say!("error-range-key-ignored", name, key).into());
-        }
+        Value::Object(fields) => fields.iter().find_map(|(name, field)| find(name, field)),
+        Value::Array(items) => items.iter().find_map(|item| find("", item)),
+        _ => None,
     }
 }

@@ -167,7 +167,7 @@ error-state-gap = { $server } has no entry at index { $index }, but it has an en
 error-state-line = line { $line }: { $why }
 error-state-long = the text is too long to find the logs in it; paste only the logs and the lines around them
 error-state-misfit = ‘{ $part }’ may be a log, but it is not written like { $server }'s row; write it in the same way or remove it
-error-state-doubtful = it is not clear whether ‘{ $part }’ is a server, or what its log is; remove it, or write all rows like ‘S1: 1 1 2’, with - for an empty log
+error-state-doubtful = it is not clear whether ‘{ $part }’ is a server, or what its log is; remove it if it is a heading, or else write it like ‘Name: [1, 1, 2]’, with [] for an empty log
 error-state-no-owner = ‘{ $part }’ does not say which server it is about; move it into that server's row, as in ‘S1 (term 3): 1 1 2’
 error-state-no-row = ‘{ $part }’ mentions { $servers } without a matching row; give each server a row, with ? for a log that is not known
 error-state-more-servers = ‘{ $part }’ mentions { $size } servers, but there are rows for only { $typed }; give each server a row, with ? for a log that is not known
@@ -422,7 +422,6 @@ error-no-event = There is no event { $event } yet. Events so far: { $known }, nu
 error-run-ends = The run ends at { $ms } ms. Use runFor to continue.
 error-not-a-setup = This is not a setup: { $why }. A setup looks like { "{" }servers: 5, seed: 7n{ "}" }; see the documentation.
 error-range-key = `{ $name }` has no key `{ $key }`. A range takes `minUs` and `maxUs`, in microseconds.
-error-range-key-ignored = `{ $name }` ignores the key `{ $key }`. A range takes `minUs` and `maxUs`, in microseconds.
 error-servers-differ = The initial state has { $start } { $start ->
     [one] server
    *[other] servers
