@@ -169,7 +169,7 @@ measure-time-limit = { $count } of { $trials } trials { $metric ->
 measure-partial-leader = In { $count } of { $trials } trials, a leader was elected, but not all running servers agreed on it before the limit of { $limit }.
 measure-advise-links = A server can't hear from a leader over a link that loses every message.
 measure-advise-failover = Use the “failover” experiment to see these elections.
-measure-given-leader = The first leader was appointed, not elected. In { $count } trials that began without a leader, none was elected within { $limit }.
+measure-no-election = There is no result because this cluster can't elect a leader. In { $count } trials that began without one, none was elected within { $limit }.
 measure-local-majority = The leader's site has a majority, so a write doesn't have to wait for another site.
 measure-advise-leader = Use “leader” to put the leader in another site.
 measure-model = The { $name } preset is only a model. In the real system, { $system ->
@@ -184,7 +184,6 @@ measure-model = The { $name } preset is only a model. In the real system, { $sys
    *[little_raft] a server forgets its term and vote in a crash
 }.
 measure-no-load = Bandwidth and processor time are not simulated. In a real cluster, each added server means more work for the leader.
-measure-product = The { $name } preset uses hashicorp/raft's defaults. The product's own timings may differ.
 measure-event-limit = The simulator stopped { $count } of { $trials } trials at its limit of { $most } events.
 measure-gave-up = The client gave up in { $count } of { $trials } trials.
 measure-always-late = No write met the deadline of { $within }.

@@ -172,7 +172,7 @@ measure-time-limit = { $trials } 次试验中有 { $count } 次在 { $limit } �
 measure-partial-leader = { $trials } 次试验中有 { $count } 次选出了领导者，但在 { $limit } 的上限之前，并非所有运行中的服务器都认可它。
 measure-advise-links = 链路丢失所有消息时，服务器听不到另一端的领导者。
 measure-advise-failover = 实验“failover”可以显示它的选举。
-measure-given-leader = 第一个领导者是预先给定的。没有它时，{ $count } 次试验都未能在 { $limit } 内选出领导者。
+measure-no-election = 这个集群选不出领导者，所以没有结果。在没有领导者的 { $count } 次试验中，都未能在 { $limit } 内选出领导者。
 measure-local-majority = 领导者所在的站点已有多数派，因此写入无需等待其他站点。
 measure-advise-leader = 用“leader”可把领导者放到其他站点。
 measure-model = 预设 { $name } 只是一个模型。在真实系统中，{ $system ->
@@ -187,7 +187,6 @@ measure-model = 预设 { $name } 只是一个模型。在真实系统中，{ $sy
    *[little_raft] 服务器崩溃时会忘记任期和投票
 }。
 measure-no-load = 没有模拟带宽和处理器时间。每增加一台服务器，真实的领导者就有更多工作。
-measure-product = 预设 { $name } 使用 hashicorp/raft 的默认值。该产品自己的时间设置可能不同。
 measure-event-limit = { $trials } 次试验中有 { $count } 次因达到 { $most } 个事件的上限而被模拟器停止。
 measure-gave-up = { $trials } 次试验中有 { $count } 次客户端放弃了。
 measure-always-late = 没有写入能在 { $within } 的期限内完成。

@@ -48,13 +48,18 @@ fn what_is_said_of_a_failover_is_true_of_its_replayed_run() {
 }
 
 #[test]
-fn a_first_leader_that_could_not_have_been_elected_gets_a_warning() {
+fn a_cluster_that_cannot_elect_a_leader_gets_no_number() {
     for metric in ["availability fault=none", "commit"] {
-        let warns = |more| {
-            finding(&format!("{metric} sites=2+2+1 rtt=300 trials=2 {more}"))
-                .contains("The first leader was appointed")
-        };
-        assert_eq!(["timeout=150", "timeout=3000"].map(warns), [true, false]);
+        for (setting, can_elect) in [
+            ("sites=2+2+1 rtt=300 timeout=150", false),
+            ("election=20-22", false),
+            ("sites=2+2+1 rtt=300 timeout=3000", true),
+        ] {
+            let results = measure(&format!("{metric} {setting} trials=2"));
+            let text = results.finding().unwrap().to_string();
+            assert!(results.curves()[0].values().iter().all(|it| it.is_some() == can_elect), "{text}");
+            assert_eq!(text.contains("can't elect a leader"), !can_elect, "{text}");
+        }
     }
 }
 
@@ -74,10 +79,7 @@ fn hashicorp_waits_for_the_leaders_disk_under_each_of_its_names() {
         ));
         let median_us = results.curves()[0].distribution().value(PercentileStatistic::Median).unwrap();
         assert!((100_000..115_000).contains(&median_us), "{median_us}");
-        assert_eq!(
-            results.finding().unwrap().to_string().contains("own timings may differ"),
-            name != "hashicorp"
-        );
+        assert!(!results.finding().unwrap().to_string().contains("may differ"));
     }
 }
 

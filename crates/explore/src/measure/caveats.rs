@@ -9,6 +9,7 @@ use super::settings::parameter::TrialParameter;
 use super::settings::setting_labels::describe_duration;
 use super::settings::trial_parameters::TrialSetting;
 use super::trials::running_trial::TRIAL_EVENTS_MAX;
+use super::trials::trial::ELECTION_TRIALS;
 use super::trials::trial_outcome::{TrialOutcome, UnfinishedCause};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::TimerRange;
@@ -18,9 +19,6 @@ use std::collections::BTreeSet;
 
 /// The client's round trip is named from this share of a write's time or deadline on.
 const CLIENT_DISTANCE_PERCENT: u64 = 20;
-/// How many trials show whether a cluster can elect a leader, and how many of the longest timeouts each lasts.
-const ELECTION_TRIALS: u64 = 5;
-const ELECTION_TIMEOUTS: u64 = 20;
 
 /// Something besides Raft that has shaped one setting's result.
 struct ResultCaveat {
@@ -33,7 +31,7 @@ struct ResultCaveat {
 }
 
 const CAVEAT_FINDERS: [fn(&SettingTrialResults) -> Option<ResultCaveat>; 15] = [
-    find_given_leader,
+    find_missing_election,
     find_time_limit,
     find_missing_agreement,
     find_event_limit,
@@ -145,27 +143,21 @@ fn find_missing_agreement(curve: &SettingTrialResults) -> Option<ResultCaveat> {
     Some(ResultCaveat { fact, advice, weight: count })
 }
 
-/// Finds a result that rests on a first leader whom the cluster could not have elected.
-fn find_given_leader(curve: &SettingTrialResults) -> Option<ResultCaveat> {
+fn find_missing_election(curve: &SettingTrialResults) -> Option<ResultCaveat> {
+    let count = count_outcomes(curve, |it| it.result == Err(UnfinishedCause::NoElection))?;
     let setting = &curve.setting;
     let TimerRange { min_us, max_us } = setting.options.election;
-    let limit_us = ELECTION_TIMEOUTS * max_us;
-    // A cluster that answers no write has other remarks.
-    let has_answers = curve.values().iter().flatten().any(|value| *value > 0);
-    if setting.metric == TrialMetric::Failover
-        || !has_answers
-        || !(1..=ELECTION_TRIALS).all(|seed| setting.elects_nobody(seed, limit_us))
-    {
-        return None;
-    }
-
     let advice = match () {
         () if has_slow_votes(setting) => say!("measure-advise-timeout"),
         () if min_us == max_us => say!("measure-advise-random", timeout = ms_text(min_us)),
         () => say!("measure-advise-failover"),
     };
-    let fact = say!("measure-given-leader", count = ELECTION_TRIALS, limit = describe_duration(limit_us));
-    Some(ResultCaveat { fact, advice, weight: 0 })
+    let limit = describe_duration(setting.election_limit_us());
+    Some(ResultCaveat {
+        fact: say!("measure-no-election", count = ELECTION_TRIALS, limit),
+        advice,
+        weight: count,
+    })
 }
 
 fn find_local_majority(curve: &SettingTrialResults) -> Option<ResultCaveat> {

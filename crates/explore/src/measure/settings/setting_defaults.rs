@@ -62,6 +62,7 @@ impl TrialSetting {
             DefaultsVersion::Second => setting.scale_to_cluster(&is_given),
         }
         setting.preparation = setting.list_preparation();
+        setting.can_elect = metric == TrialMetric::Failover || !setting.elects_nobody();
         Ok(setting)
     }
 

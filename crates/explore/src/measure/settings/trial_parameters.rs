@@ -22,6 +22,8 @@ pub struct TrialSetting {
     pub(crate) overrides: Vec<(TrialParameter, String)>,
     /// The actions that set up the sites and the overrides. They are kept, since every trial needs them.
     pub(crate) preparation: Vec<Action>,
+    /// Whether the cluster could have elected the leader that a trial appoints. Finding out takes several runs.
+    pub(crate) can_elect: bool,
     pub(crate) leader: Option<FirstLeader>,
     pub(crate) down: DownServers,
     /// Whether a failover begins without a leader, with all timers started at once.
@@ -122,6 +124,7 @@ impl TrialSetting {
             sites: None,
             overrides: Vec::new(),
             preparation: Vec::new(),
+            can_elect: true,
             leader: None,
             down: DownServers::Count(u8::from(metric == TrialMetric::Failover)),
             has_fresh_timers: false,

@@ -9,6 +9,10 @@ use crate::sim::notation::ServerShorthand;
 use crate::sim::{Action, RandomSamplePurpose, RequestOutcome, SPAN_US_MAX, World, sample, within};
 use crate::timeline::{NAME_MAX, Recording, RunDocument, StartState, moment};
 
+/// How many trials show whether a cluster can elect a leader, and how many of the longest timeouts each lasts.
+pub(crate) const ELECTION_TRIALS: u64 = 5;
+const ELECTION_TIMEOUTS: u64 = 20;
+
 /// A trial as an ordinary recording.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -57,11 +61,18 @@ impl TrialSetting {
         trial.world.events()
     }
 
-    /// Whether the cluster is still without a leader after `until_us`, if it is given none.
-    pub(crate) fn elects_nobody(&self, seed: u64, until_us: u64) -> bool {
+    pub(crate) fn election_limit_us(&self) -> u64 {
+        ELECTION_TIMEOUTS * self.options.election.max_us
+    }
+
+    /// Whether the cluster stays without a leader in every try, if it is given none.
+    pub(crate) fn elects_nobody(&self) -> bool {
         let leaderless = TrialSetting { has_fresh_timers: true, ..self.clone() };
-        RunningTrial::begin(&leaderless, seed)
-            .is_some_and(|mut trial| trial.run_until(until_us, |world| world.leader().is_some()) == Ok(false))
+        (1..=ELECTION_TRIALS).all(|seed| {
+            RunningTrial::begin(&leaderless, seed).is_some_and(|mut trial| {
+                trial.run_until(self.election_limit_us(), |world| world.leader().is_some()) == Ok(false)
+            })
+        })
     }
 
     pub(crate) fn record(&self, seed: u64) -> Option<TrialRun> {
@@ -78,11 +89,13 @@ impl TrialSetting {
 
 impl RunningTrial<'_> {
     fn run(&mut self) -> Result<u32, UnfinishedCause> {
-        match self.setting.metric {
-            TrialMetric::Failover => self.time_failover(),
-            TrialMetric::Commit => self.time_commit(),
-            TrialMetric::Availability => self.count_punctual_writes(),
-        }
+        let value = match self.setting.metric {
+            TrialMetric::Failover => return self.time_failover(),
+            TrialMetric::Commit => self.time_commit()?,
+            TrialMetric::Availability => self.count_punctual_writes()?,
+        };
+        // An availability of 0 holds with or without the appointed leader.
+        if self.setting.can_elect || value == 0 { Ok(value) } else { Err(UnfinishedCause::NoElection) }
     }
 
     /// Measures a failover. The leader sends all heartbeats at time 0, and crashes before the next ones

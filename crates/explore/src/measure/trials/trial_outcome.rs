@@ -9,6 +9,8 @@ pub(crate) enum UnfinishedCause {
     /// The time ran out after a leader was elected, but before all running servers agreed on one.
     NoAgreement,
     EventLimit,
+    /// The value would rest on a first leader whom the cluster can't elect.
+    NoElection,
     ClientGaveUp,
     /// The simulator refused a step, or a program has added only the trial's value.
     Unknown,
