@@ -23,7 +23,7 @@ fn fuzz_needs_no_seeds_and_prints_its_counters_only_on_request() {
 
 #[test]
 fn a_rule_that_was_never_used_gets_no_all_clear() {
-    let fuzz = "fuzz --seeds 0..2 --length 2s --off jointPhase";
+    let fuzz = "fuzz --seeds 0..2 --length 2s --plan figure2 --off jointPhase";
     let shards = folder("untested-rule").display().to_string();
     for out in [
         run(fuzz, 0),
@@ -38,6 +38,19 @@ fn a_rule_that_was_never_used_gets_no_all_clear() {
     assert!(
         run("fuzz --seeds 0..2 --length 2s --servers 1 --off oneVotePerTerm", 0)
             .contains("no run reached a decision")
+    );
+}
+
+#[test]
+fn fuzzing_without_a_rule_has_what_that_rule_needs() {
+    for rule in ["leaseNeedsStickiness", "jointPhase", "checksumEndsLog"] {
+        let out = run(&format!("fuzz --seeds 0..20 --off {rule} --json --finds-ok"), 0);
+        assert!(out.contains(r#""untested":[]"#), "{out}");
+    }
+    let out = run("fuzz --seeds 0..20 --plan figure2 --off jointPhase,oneVotePerTerm,logUpToDate", 1);
+    assert!(
+        out.lines().any(|line| line.starts_with("To repeat it") && line.contains("--plan figure2")),
+        "{out}"
     );
 }
 

@@ -86,6 +86,19 @@ impl RuleNeed {
     }
 }
 
+/// Returns the smallest plan whose runs have what the rules that are off need.
+#[must_use]
+pub fn choose_plan(rules: Rules, is_paper: bool) -> FuzzFeatureSet {
+    let needs_all = |need: RuleNeed| {
+        need.is_fuzzed(FuzzFeatureSet::All, is_paper) && !need.is_fuzzed(FuzzFeatureSet::Figure2, is_paper)
+    };
+    if rules.off().filter_map(RuleNeed::of).any(needs_all) {
+        FuzzFeatureSet::All
+    } else {
+        FuzzFeatureSet::Figure2
+    }
+}
+
 /// Returns the rules that are off but play no part in a search, each with a sentence that says so.
 pub fn list_unsearched(rules: Rules) -> impl Iterator<Item = (Rule, LocalizedText)> {
     rules.off().filter_map(|rule| {

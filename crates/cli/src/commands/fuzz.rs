@@ -19,7 +19,7 @@ use crate::overwrite_check::check_outputs;
 use crate::progress::ProgressLine;
 use crate::shared_arguments::value_parsers::thread_count;
 use crate::terminal::StyledTerminalText;
-use arguments::{FaultEndingArg, FaultPlanArg};
+use arguments::FaultEndingArg;
 use campaign::{check_canary, run_shard};
 use clap::ValueEnum;
 use serde::Serialize;
@@ -110,8 +110,8 @@ fn progress_callback(
 /// Returns the command line that repeats the run of one seed.
 fn repeat_command(arguments: &FuzzArgs, seed: u64) -> String {
     let mut text = format!("wavetank fuzz --seeds {seed}..{}", seed.saturating_add(1));
-    if let FaultPlanArg::All = arguments.plan {
-        text.push_str(" --plan all");
+    if let Some(plan) = arguments.plan.and_then(|plan| plan.to_possible_value()) {
+        let _ = write!(text, " --plan {}", plan.get_name());
     }
     let length = arguments.length;
     let _ = match (length % 1_000_000, length % 1000) {

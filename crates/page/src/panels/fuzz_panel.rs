@@ -14,7 +14,7 @@ use crate::widgets::notices::report_error;
 use wavetank_base::i18n::say;
 use wavetank_explain::explain::CaptionText;
 use wavetank_explore::FuzzFeatureSet;
-use wavetank_explore::rule_needs::describe_unmet;
+use wavetank_explore::rule_needs::{choose_plan, describe_unmet};
 use yew::prelude::*;
 
 /// How many events before a violation get steps. The whole run has too many faults to step through.
@@ -29,14 +29,15 @@ const SECONDS: u64 = NUMBERS[1].3 as u64;
 /// The fuzzing form's values, which outlive the panel.
 #[derive(Clone, Debug, PartialEq)]
 struct FuzzForm {
-    plan: FuzzFeatureSet,
+    /// `None` until the user chooses one.
+    plan: Option<FuzzFeatureSet>,
     /// The text of each numeric field, in the order of [`NUMBERS`].
     numbers: [String; NUMBERS.len()],
 }
 
 impl Default for FuzzForm {
     fn default() -> FuzzForm {
-        FuzzForm { plan: FuzzFeatureSet::Figure2, numbers: NUMBERS.map(|(.., usual)| usual.to_string()) }
+        FuzzForm { plan: None, numbers: NUMBERS.map(|(.., usual)| usual.to_string()) }
     }
 }
 
@@ -49,9 +50,13 @@ impl FuzzForm {
     }
 }
 
-/// Starts fuzzing from the current state of the run.
+fn needed_plan(run_store: &RunStore) -> FuzzFeatureSet {
+    choose_plan(run_store.rules(), run_store.options().paper)
+}
+
+/// Starts fuzzing from the current state of the run, with a larger plan if a rule that is off needs it.
 pub fn start(run_store: &RunStore, plan: FuzzFeatureSet, runs: u64) {
-    begin(run_store, plan, runs, SECONDS);
+    begin(run_store, plan.max(needed_plan(run_store)), runs, SECONDS);
 }
 
 pub fn begin(run_store: &RunStore, plan: FuzzFeatureSet, runs: u64, seconds: u64) {
@@ -92,16 +97,18 @@ pub fn FuzzPanel() -> Html {
     let trouble = use_state_eq(String::new);
     use_effect_with(form.clone(), clone!([trouble], move |_| trouble.set(String::new())));
     let task = use_view(latest_fuzz_job);
+    let needed = use_view(needed_plan);
+    let plan = form.plan.unwrap_or(*needed);
 
     let onsubmit = on_submit(clone!([run_store, form, trouble], move || match (
         form.field(0).parse(),
         form.field(1).parse()
     ) {
-        (Ok(runs), Ok(seconds)) => begin(&run_store, form.plan, runs.into(), seconds.into()),
+        (Ok(runs), Ok(seconds)) => begin(&run_store, plan, runs.into(), seconds.into()),
         (Err(sentence), _) | (_, Err(sentence)) => trouble.set(sentence),
     }));
     let onchange = bind(&store, |form, plan| {
-        form.plan = if plan == "all" { FuzzFeatureSet::All } else { FuzzFeatureSet::Figure2 }
+        form.plan = Some(if plan == "all" { FuzzFeatureSet::All } else { FuzzFeatureSet::Figure2 })
     });
     let cancel = clone!([run_store], move |_: MouseEvent| job_manager::cancel(&run_store));
     let busy = task.as_ref().as_ref().is_some_and(|task| task.result.is_none());
@@ -113,8 +120,8 @@ pub fn FuzzPanel() -> Html {
             <form {onsubmit} novalidate=true>
                 <label>{ say!("panel-hunt-plan") }
                     <select class="field" name="plan" {onchange}>
-                        <option value="" selected={form.plan == FuzzFeatureSet::Figure2}>{ say!("panel-hunt-plan-figure2").into_html() }</option>
-                        <option value="all" selected={form.plan == FuzzFeatureSet::All}>{ say!("panel-hunt-plan-all").into_html() }</option>
+                        <option value="" selected={plan == FuzzFeatureSet::Figure2}>{ say!("panel-hunt-plan-figure2").into_html() }</option>
+                        <option value="all" selected={plan == FuzzFeatureSet::All}>{ say!("panel-hunt-plan-all").into_html() }</option>
                     </select>
                 </label>
                 <div class="setup-grid">

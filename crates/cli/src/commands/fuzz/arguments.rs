@@ -13,6 +13,7 @@ use std::hash::{BuildHasher, RandomState};
 use std::ops::Range;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
+use wavetank_explore::rule_needs::choose_plan;
 use wavetank_explore::{FuzzConfig, FuzzFeatureSet};
 use wavetank_raft::{Rule, Rules};
 use wavetank_sim::sim::SimOptions;
@@ -29,9 +30,9 @@ pub struct FuzzArgs {
     /// Stop after this much real time, such as 55m. Without --seeds, they start at a random one, which is printed
     #[arg(long, value_name = "TIME", value_parser = parse_deadline, overrides_with = "budget")]
     pub budget: Option<Instant>,
-    /// Which faults occur
-    #[arg(long, value_enum, default_value = "figure2")]
-    pub plan: FaultPlanArg,
+    /// Which faults occur [default: figure2, or all if a rule that is off needs it]
+    #[arg(long, value_enum)]
+    pub plan: Option<FaultPlanArg>,
     /// How long faults occur in each run, in simulated time
     #[arg(long, value_name = "TIME", default_value = "1m", value_parser = parse_length_us)]
     pub length: u64,
@@ -124,8 +125,9 @@ impl FuzzArgs {
     pub fn fuzz_config(&self, seeds: Range<u64>) -> FuzzConfig {
         FuzzConfig {
             plan: match self.plan {
-                FaultPlanArg::Figure2 => FuzzFeatureSet::Figure2,
-                FaultPlanArg::All => FuzzFeatureSet::All,
+                Some(FaultPlanArg::Figure2) => FuzzFeatureSet::Figure2,
+                Some(FaultPlanArg::All) => FuzzFeatureSet::All,
+                None => choose_plan(Rules::without(&self.off), self.paper),
             },
             servers: self.servers.unwrap_or(0),
             until_us: self.length,

@@ -56,6 +56,15 @@ pub fn step_through(tab: &Tab, page: &Rendered) -> usize {
 }
 
 #[test]
+fn fuzzing_starts_with_the_faults_that_a_missing_rule_needs() {
+    let tab = Tab::open("?seed=1");
+    let chosen = || show(&tab, DrawerTab::Search).attribute("[name=plan] [selected]", "value").unwrap();
+    assert_eq!(chosen(), "");
+    tab.enter("rule jointPhase off");
+    assert_eq!(chosen(), "all");
+}
+
+#[test]
 fn a_search_says_whether_a_goal_can_be_reached_and_which_limits_stopped_it() {
     for (name, goal, limits, answer) in [
         (
