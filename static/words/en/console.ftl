@@ -229,7 +229,7 @@ console-help = { $command ->
     [replicate] Stop time and let a leader replicate its log to the followers that you name. With ‘unanswered’, their last replies stay in flight. With ‘unconfirmed’, the replies to clients are dropped.
     [retry] Stop time and make a waiting client time out, so that it sends its request again.
     [expect] Check that a goal holds. If it does not, a script stops and shows the state.
-    [deliver] Deliver the oldest message from S1 to S2, or stop time and deliver the oldest message of a given kind.
+    [deliver] Deliver the oldest message from S1 to S2, or stop time and deliver the oldest message of a given kind. ‘vote’ and ‘append’ are requests, so a granted vote is a ‘reply’.
     [exchange] Deliver the oldest message from S1 to S2, and then the oldest message from S2 to S1.
     [drop] Drop the oldest message from S1 to S2, or all the messages that are not held.
     [hold] Hold back the oldest message from S1 to S2.
@@ -303,6 +303,7 @@ script-holds = That holds.
 script-nothing-new = Nothing new happens.
 script-forgotten = Too much has happened since this line ran, so its result can't be shown.
 script-sample = What if an entry reaches only one follower?
+paste-prose = Wavetank can't answer a question in prose, so nothing has changed. You can paste each server's log, as in “S1: 1 1 2”, or act the question out in “What if…” under Examples.
 script-only-state = This state leaves out values, votes, messages, membership changes, recurring faults, and the settings of individual links, disks and clocks.
 script-entries = { $one ->
     [yes] Entry { $first } of term { $term }
@@ -339,5 +340,20 @@ round-no-message = { $kind ->
     [append] No AppendEntries is on its way from { $from } to { $to }. ‘heartbeat { $from }’ sends one. Note that a round drops any messages that it does not deliver.
    *[reply] No reply is on its way from { $from } to { $to }.
 }
+round-other-messages = No { $kind ->
+    [vote] vote request
+    [append] AppendEntries request
+   *[reply] reply
+} can be delivered from { $from } to { $to }. That link has { $waiting }.
+round-waiting = { $name ->
+    [vote] a vote request
+    [vote-reply] a vote reply
+    [append] an AppendEntries or InstallSnapshot request
+    [reply] a reply
+   *[other] another request
+}{ $is_held ->
+    [yes] {" "}that is held
+   *[no] {""}
+} (‘{ $command }’)
 round-link-cut = The link from { $from } to { $to } is cut.
 round-no-request = { $client } isn't waiting for an answer, so it has nothing to retry. ‘replicate S1 unconfirmed’ commits a write without answering the client.

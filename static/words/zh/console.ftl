@@ -204,7 +204,7 @@ console-help = { $command ->
     [replicate] 停止时间，让领导者把日志复制给指定的跟随者。加上“unanswered”，它们最后的回复会留在途中。加上“unconfirmed”，给客户端的答复会丢失。
     [retry] 停止时间，让正在等待的客户端超时并重新发送请求。
     [expect] 检查一个目标是否成立。如果不成立，脚本会停止并显示状态。
-    [deliver] 投递从 S1 到 S2 最早的一条消息；或者停止时间，投递某一类中最早的一条。
+    [deliver] 投递从 S1 到 S2 最早的一条消息；或者停止时间，投递某一类中最早的一条。“vote”和“append”指请求，所以投出的选票属于“reply”。
     [exchange] 投递从 S1 到 S2 最早的消息，再投递反方向最早的消息。
     [drop] 丢弃从 S1 到 S2 最早的一条消息，或者丢弃所有未被扣留的消息。
     [hold] 扣留从 S1 到 S2 最早的消息。
@@ -273,6 +273,7 @@ script-holds = 成立。
 script-nothing-new = 没有新的变化。
 script-forgotten = 此后发生的事太多，已无法讲述这一行。
 script-sample = 如果一个条目只到达一个跟随者，会怎样？
+paste-prose = Wavetank 无法回答用文字叙述的问题，所以没有做任何改动。你可以粘贴每台服务器的日志，例如“S1: 1 1 2”，或在“示例”下的“如果…”中把问题演示出来。
 script-only-state = 这个状态不包含值、选票、消息、成员变更、周期性故障，以及单条链路、磁盘和时钟的设置。
 script-entries = { $one ->
     [yes] 任期 { $term } 的条目 { $first }
@@ -306,5 +307,20 @@ round-no-message = { $kind ->
     [append] 从 { $from } 到 { $to } 的途中没有 AppendEntries。“heartbeat { $from }”会发送一个，而一个回合会丢掉它没有投递的请求。
    *[reply] 从 { $from } 到 { $to } 的途中没有回复。
 }
+round-other-messages = 从 { $from } 到 { $to } 没有可以投递的{ $kind ->
+    [vote] 投票请求
+    [append] {" "}AppendEntries 请求
+   *[reply] 回复
+}。这条链路上有{ $waiting }。
+round-waiting = 一条{ $is_held ->
+    [yes] 被扣留的
+   *[no] {""}
+}{ $name ->
+    [vote] 投票请求
+    [vote-reply] 投票回复
+    [append] {" "}AppendEntries 或 InstallSnapshot 请求
+    [reply] 回复
+   *[other] 其他请求
+}（“{ $command }”）
 round-link-cut = 从 { $from } 到 { $to } 的链路已切断。
 round-no-request = { $client } 没有在等待答复，所以没有可重试的请求。“replicate S1 unconfirmed”会提交写入而不答复客户端。

@@ -330,6 +330,14 @@ fn an_impossible_round_says_why_and_does_nothing() {
         assert_eq!(run.actions(), start.actions(), "{line}");
     }
     assert!(error("elect S1; replicate S1 up to 1").contains("S1 has no entry 1"));
+    for (lines, waiting) in [
+        ("deliver S1 S3 vote; deliver S3 S1 vote", "a vote reply (‘deliver S3 S1 reply’)"),
+        ("timeout S1; deliver S1 S2 reply", "a vote request (‘deliver S1 S2 vote’)."),
+        ("hold S1 S2; deliver S1 S2 vote", "a vote request that is held (‘release S1 S2’)"),
+    ] {
+        let why = error(&format!("manual; timeout S1; {lines}"));
+        assert!(why.contains(waiting) && !why.contains("‘timeout"), "{why}");
+    }
     assert!(error("timeout S1; cut S1 S2; deliver S1 S2 vote").contains("is cut"));
 
     let mut paper = Setup::new(3, 1);

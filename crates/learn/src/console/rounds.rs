@@ -14,12 +14,12 @@ pub(crate) use stage::MessageKind;
 
 use super::executor::ConsoleActionExecutor;
 use super::output::{ConsoleOutput, describe_refusal, error};
-use crate::i18n::{LocalizedText, say};
-use crate::raft::{MAX_SERVERS, ServerId, ServerSet};
-use crate::sim::{Action, ClientId};
+use crate::i18n::{LocalizedText, all, say};
+use crate::raft::{MAX_SERVERS, MessageBody, ServerId, ServerSet};
+use crate::sim::{Action, ClientId, Endpoint, Packet};
 use crate::story::{Aim, MoveStory};
 use crate::timeline::{Run, RunTimestamp};
-use stage::Stage;
+use stage::{Stage, raft_message};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Round {
@@ -93,7 +93,7 @@ fn deliver(stage: &mut Stage, from: ServerId, to: ServerId, kind: MessageKind) -
     let message = stage
         .waiting(from, to)
         .find(|packet| MessageKind::of(packet) == Some(kind))
-        .ok_or_else(|| say!("round-no-message", kind = kind.name(), from, to))?
+        .ok_or_else(|| describe_missing(stage, from, to, kind))?
         .name;
     if stage.is_cut(from, to) {
         return Err(say!("round-link-cut", from, to));
@@ -103,4 +103,32 @@ fn deliver(stage: &mut Stage, from: ServerId, to: ServerId, kind: MessageKind) -
     stage.stop_time();
     stage.deliver(message);
     Ok(Aim::Messages)
+}
+
+/// Says that no message of a kind waits on a link, and which commands move those that do.
+fn describe_missing(stage: &Stage, from: ServerId, to: ServerId, kind: MessageKind) -> LocalizedText {
+    let mut waiting = Vec::new();
+    for packet in stage.world().network().between(Endpoint::Server(from), Endpoint::Server(to)) {
+        let command = match MessageKind::of(packet) {
+            _ if packet.held => format!("release {from} {to}"),
+            Some(kind) => format!("deliver {from} {to} {}", kind.name()),
+            None => format!("deliver {from} {to}"),
+        };
+        let message = say!("round-waiting", name = name_message(packet), is_held = packet.held, command);
+        if !waiting.contains(&message) {
+            waiting.push(message);
+        }
+    }
+    match waiting.is_empty() {
+        true => say!("round-no-message", kind = kind.name(), from, to),
+        false => say!("round-other-messages", kind = kind.name(), from, to, waiting = all(waiting)),
+    }
+}
+
+fn name_message(packet: &Packet) -> &'static str {
+    match (MessageKind::of(packet), raft_message(packet).map(|message| &message.body)) {
+        (_, Some(MessageBody::RequestVoteReply { .. } | MessageBody::PreVoteReply { .. })) => "vote-reply",
+        (Some(kind), _) => kind.name(),
+        (None, _) => "other",
+    }
 }

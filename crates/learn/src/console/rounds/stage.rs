@@ -43,7 +43,7 @@ impl MessageKind {
     }
 }
 
-fn raft_message(packet: &Packet) -> Option<&Message> {
+pub(super) fn raft_message(packet: &Packet) -> Option<&Message> {
     if let PacketContent::Raft(message) = &packet.content { Some(message) } else { None }
 }
 
