@@ -9,10 +9,12 @@ write-loading-python = Loading Python. You can read and type while you wait …
 write-retry = Try again
 write-not-fetched = { $file } did not load. Check your connection.
 write-stages = Stages
-write-stage = { $has_passed ->
-    [yes] ✓
-   *[no] { $stage }
+write-stage = { $status ->
+    [passed] ✓
+    [outdated] (✓)
+   *[none] { $stage }
 } { $name }
+write-stage-outdated = An earlier version of your code passed this stage.
 write-editor = Code of { $file }
 write-keys = Ctrl+Enter runs the test. To leave the editor, press Esc and then Tab.
 write-result = Result and help
@@ -61,7 +63,11 @@ write-stage-list = { $count ->
    *[other] stages { $numbers }
 }
 write-asked = Your task: { $stages }
-write-all-passed = You have passed { $stages }. If you change your code, test it again.
+write-all-passed = This code has passed { $stages }.
+write-passed-earlier = Your code has changed since it passed { $stages }. Your teacher will test { $file } as it is now.
+write-test-again = Test it again
+write-open-to-test = Open it to test it again
+write-outdated-count = { $passed }, { $count } of them with earlier code
 write-missing = Not passed yet: { $stages }.
 write-skipped = You skipped { $stages }. A skipped stage earns no points.
 

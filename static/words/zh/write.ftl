@@ -9,10 +9,12 @@ write-loading-python = 正在加载 Python。你可以先阅读和输入……
 write-retry = 重试
 write-not-fetched = { $file } 未能加载。请检查网络连接。
 write-stages = 阶段
-write-stage = { $has_passed ->
-    [yes] ✓
-   *[no] { $stage }
+write-stage = { $status ->
+    [passed] ✓
+    [outdated] (✓)
+   *[none] { $stage }
 } { $name }
+write-stage-outdated = 通过这个阶段的是你的代码的较早版本。
 write-editor = { $file } 的代码
 write-keys = Ctrl+Enter 运行测试。要离开编辑器，先按 Esc，再按 Tab。
 write-result = 结果与帮助
@@ -58,7 +60,11 @@ write-no-class = 我们的代码需要初始文件中的 Server 类，而这份�
 
 write-stage-list = 第 { $numbers } 阶段
 write-asked = 你的任务：{ $stages }
-write-all-passed = 你已通过{ $stages }。修改代码后请重新测试。
+write-all-passed = 这份代码已通过{ $stages }。
+write-passed-earlier = 你的代码在通过{ $stages }之后改动过。老师测试的是现在的 { $file }。
+write-test-again = 重新测试
+write-open-to-test = 打开代码以重新测试
+write-outdated-count = { $passed }，其中 { $count } 个用的是较早的代码
 write-missing = 尚未通过：{ $stages }。
 write-skipped = 你跳过了{ $stages }。跳过的阶段不得分。
 

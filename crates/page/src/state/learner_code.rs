@@ -7,12 +7,23 @@ use super::page_handle::PerScreenStore;
 use crate::state::store::namespaced_storage::NamespacedStorage;
 use wavetank_guest::{CourseStage, LANGUAGES, ProgrammingLanguage};
 
+/// Whether a stage has been passed, and by which code.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StageStatus {
+    NotPassed,
+    /// The stage's last test passed, but the code has changed since.
+    Outdated,
+    /// The current code has passed it.
+    Passed,
+}
+
 /// A learner's code, earlier versions and passed stages in one programming language.
 #[derive(Clone, Default, PartialEq)]
 struct LearnerCodeAndProgress {
     code: Option<String>,
     /// Earlier versions. A restored one stays in this list, so a write that fails halfway cannot lose it.
     earlier: Vec<String>,
+    /// The stages whose last test passed, with whatever code.
     passed: Vec<CourseStage>,
     /// For each stage, the code that last passed it. It stays when other code fails the stage.
     passing_code: [Option<String>; CourseStage::ALL.len()],
@@ -21,10 +32,14 @@ struct LearnerCodeAndProgress {
 impl LearnerCodeAndProgress {
     fn replace(&mut self, code: Option<String>) {
         if let Some(old) = self.code.take().filter(|old| Some(old) != code.as_ref()) {
-            self.earlier.retain(|version| *version != old);
-            self.earlier.insert(0, old);
+            self.keep_as_earlier(old);
         }
         self.code = code;
+    }
+
+    fn keep_as_earlier(&mut self, code: String) {
+        self.earlier.retain(|version| *version != code);
+        self.earlier.insert(0, code);
     }
 }
 
@@ -85,9 +100,8 @@ impl TabSyncedServerCode {
     /// Stores the changes. Stops at the first failure, so code is overwritten only once its earlier version
     /// is stored.
     fn write(&mut self, storage: &NamespacedStorage, language: ProgrammingLanguage) -> Option<()> {
-        let set = |part: &str, text: &str| {
-            storage.set(&format!("server.{}{part}", language.name), text).then_some(())
-        };
+        let key = |part: &str| format!("server.{}{part}", language.name);
+        let set = |part: &str, text: &str| storage.set(&key(part), text).then_some(());
         let TabSyncedServerCode { own, stored } = self;
         if own.earlier != stored.earlier {
             set(".earlier", &serde_json::to_string(&own.earlier).ok()?)?;
@@ -104,7 +118,11 @@ impl TabSyncedServerCode {
         // These come last, so that a copy that does not fit never keeps an edit from being stored.
         for (index, stage) in CourseStage::ALL.into_iter().enumerate().rev() {
             if own.passing_code[index] != stored.passing_code[index] {
-                set(&passing_code_key(stage), own.passing_code[index].as_ref()?)?;
+                let part = passing_code_key(stage);
+                match &own.passing_code[index] {
+                    Some(code) => set(&part, code)?,
+                    None => storage.remove(&key(&part)),
+                }
                 stored.passing_code[index].clone_from(&own.passing_code[index]);
             }
         }
@@ -155,9 +173,33 @@ impl LearnerCodeStore {
         own.earlier.iter().filter(|version| Some(*version) != own.code.as_ref()).cloned().collect()
     }
 
-    /// Whether the stage passed when it was last tested.
+    pub fn status(&self, language: ProgrammingLanguage, stage: CourseStage) -> StageStatus {
+        let own = &self.slots[find_slot(language)].own;
+        if own.code.is_some() && own.passing_code[to_index(stage)] == own.code {
+            StageStatus::Passed
+        } else if own.passed.contains(&stage) {
+            StageStatus::Outdated
+        } else {
+            StageStatus::NotPassed
+        }
+    }
+
+    /// Whether the learner has got past a stage, with the current code or with earlier code.
     pub fn has_passed(&self, language: ProgrammingLanguage, stage: CourseStage) -> bool {
-        self.slots[find_slot(language)].own.passed.contains(&stage)
+        self.status(language, stage) != StageStatus::NotPassed
+    }
+
+    /// Returns those of `stages` that only earlier code has passed.
+    pub fn outdated_stages(&self, language: ProgrammingLanguage, stages: &[CourseStage]) -> Vec<CourseStage> {
+        stages
+            .iter()
+            .copied()
+            .filter(|stage| self.status(language, *stage) == StageStatus::Outdated)
+            .collect()
+    }
+
+    pub fn has_passing_code(&self, language: ProgrammingLanguage, stage: CourseStage) -> bool {
+        self.slots[find_slot(language)].own.passing_code[to_index(stage)].is_some()
     }
 
     /// The stages whose passing code is not the current code, latest first. Code that passed several stages
@@ -217,29 +259,31 @@ impl LearnerCodeStore {
         });
     }
 
-    /// Brings back the code that passed a stage, and marks the stages that it passed.
+    /// Brings back the code that passed a stage.
     pub fn restore_passing(&mut self, language: ProgrammingLanguage, stage: CourseStage) {
         self.change(language, |own| {
-            let Some(code) = own.passing_code[to_index(stage)].clone() else { return };
-            own.replace(Some(code));
-            own.passed = CourseStage::ALL
-                .into_iter()
-                .filter(|other| own.passed.contains(other) || own.passing_code[to_index(*other)] == own.code)
-                .collect();
+            if let Some(code) = own.passing_code[to_index(stage)].clone() {
+                own.replace(Some(code));
+            }
         });
     }
 
     /// Marks a stage as passed, and keeps the code that passed it.
     pub fn record_pass(&mut self, language: ProgrammingLanguage, stage: CourseStage, code: &str) {
-        self.set_passed(language, stage, true);
-        self.change(language, |own| own.passing_code[to_index(stage)] = Some(code.into()));
+        self.change(language, |own| {
+            own.passed =
+                CourseStage::ALL.into_iter().filter(|it| *it == stage || own.passed.contains(it)).collect();
+            own.passing_code[to_index(stage)] = Some(code.into());
+        });
     }
 
-    pub fn set_passed(&mut self, language: ProgrammingLanguage, stage: CourseStage, has_passed: bool) {
+    /// Marks a stage as failed. If the same code once passed a more lenient test, it becomes an earlier version.
+    pub fn record_failure(&mut self, language: ProgrammingLanguage, stage: CourseStage, code: &str) {
         self.change(language, |own| {
-            let passes =
-                |other: &CourseStage| if *other == stage { has_passed } else { own.passed.contains(other) };
-            own.passed = CourseStage::ALL.into_iter().filter(passes).collect();
+            own.passed.retain(|it| *it != stage);
+            if let Some(old) = own.passing_code[to_index(stage)].take_if(|old| old == code) {
+                own.keep_as_earlier(old);
+            }
         });
     }
 }

@@ -1,5 +1,6 @@
 //! What *Write your own* says about tested code, and about the stages.
 
+use super::harness::rendered::Rendered;
 use super::harness::tab::Tab;
 use super::harness::write_screen::{JAVASCRIPT, PYTHON, WriteTab, patch};
 use crate::browser::host::BROWSER;
@@ -25,10 +26,9 @@ fn read_failure(write: &WriteTab) -> Rc<PageFailureReport> {
 /// Gives the stages the judge's reply to correct code.
 fn pass(write: &WriteTab) {
     let (reply, tested) = (SandboxTestResult::Passed(PagePassReport::default()), write.screen.shown_code());
-    write
-        .screen
-        .store
-        .update(|store| write.screen.code.update(|code| store.finish_test(reply, tested, code)));
+    write.screen.store.update(|store| {
+        write.screen.code.update(|code| store.finish_test(&store.stages_to_test(), reply, tested, code))
+    });
 }
 
 #[test]
@@ -205,7 +205,7 @@ fn asked_stages_have_no_skip_and_handing_in_names_those_that_earn_nothing() {
     page.assert_says(".write-guide", "A skipped stage earns no points when you hand in your code.");
     assert!(page.has("[data-do=take-part]"));
     TAKEN_PARTS.set(vec![1]);
-    write.screen.code.update(|code| code.set_passed(LANGUAGES[0], CourseStage::Vote, true));
+    write.screen.code.update(|code| code.record_pass(LANGUAGES[0], CourseStage::Vote, "earlier"));
 
     write.go_to("?write&stages=1-3");
     let page = write.render();
@@ -215,6 +215,34 @@ fn asked_stages_have_no_skip_and_handing_in_names_those_that_earn_nothing() {
     assert_eq!(page.text("[data-stages=missing]"), "Not passed yet: stages 2 and 3.");
     assert_eq!(page.text("[data-stages=skipped]"), "You skipped stage 1. A skipped stage earns no points.");
     assert!(page.has(".write-hand-in [data-do=hand-in]"));
+}
+
+#[test]
+fn ticks_belong_to_the_code_that_earned_them() {
+    let write = WriteTab::open("javascript", CourseStage::Vote, JAVASCRIPT);
+    write.go_to("?write&stages=1-2");
+    write.test();
+    write.screen.store.update(|store| store.open_stage(CourseStage::Win));
+    let count_ticks = |page: &Rendered| page.count("[data-stage].passed:not(.is-outdated)");
+    let page = write.test();
+    assert_eq!((count_ticks(&page), page.has("[data-stages=passed]")), (2, true));
+
+    write.enter(&format!("{JAVASCRIPT}\nif ("));
+    let page = write.render();
+    assert_eq!((count_ticks(&page), page.has("[data-stages=passed]")), (0, false));
+    page.assert_says("[data-stages=outdated]", "Your code has changed since it passed stages 1 and 2");
+    assert!(
+        page.has(".write-hand-in [data-do=test-again]")
+            && page.has(".write-hand-in [data-do=restore-passed]")
+    );
+
+    write.tab.page().show(ScreenRoute::Course);
+    write.tab.finish_loading();
+    assert!(write.tab.render().has(".learn-record [data-do=restore-passed]"));
+
+    write.go_to("?write&stages=1-2");
+    write.screen.code.update(|code| code.restore_earlier(LANGUAGES[1]));
+    assert_eq!(count_ticks(&write.render()), 2);
 }
 
 #[test]

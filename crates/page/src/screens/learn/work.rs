@@ -2,5 +2,6 @@
 
 pub mod assignment_summary;
 pub mod hand_in;
+pub mod outdated_passes;
 pub mod returned_summary;
 pub mod student_profiles;

@@ -1,15 +1,15 @@
 //! Code as an assignment: which stages are asked for, which may be skipped, and handing in.
 
 use super::code_run_controller::ServerEditorController;
-use super::store::stage_number;
 use crate::browser::hooks::use_async;
 use crate::jobs::editor_bindings;
 use crate::screens::learn::HandInForm;
 use crate::screens::learn::state::course_index::{self, CourseIndexEntry};
+use crate::screens::learn::work::outdated_passes::{draw_outdated_passes, name_stages};
 use crate::state::page_handle::PageHandle;
 use crate::state::setup::screen_route::ScreenRoute;
 use crate::widgets::localized_html::IntoHtml;
-use wavetank_base::i18n::{LocalizedText, all, say};
+use wavetank_base::i18n::say;
 use wavetank_guest::CourseStage;
 use yew::prelude::*;
 
@@ -69,11 +69,6 @@ pub fn use_assigned_stages(page: &PageHandle) -> AssignedStages {
     AssignedStages::new(&page.screen, course)
 }
 
-/// Names some stages, as in “stages 1 and 2”.
-fn name_stages(stages: &[CourseStage]) -> LocalizedText {
-    say!("write-stage-list", count = stages.len(), numbers = all(stages.iter().copied().map(stage_number)))
-}
-
 /// Draws the line that says which stages are asked for, if any are.
 pub fn draw_asked_stages(assigned: &AssignedStages) -> Html {
     let asked = assigned.asked();
@@ -97,13 +92,20 @@ pub fn draw_hand_in(screen: &ServerEditorController, assigned: &AssignedStages) 
             missing.push(stage);
         }
     }
-    let is_complete = !asked.is_empty() && skipped.is_empty() && missing.is_empty();
+    let graded = if asked.is_empty() { &CourseStage::ALL } else { asked };
+    let is_current = screen.code.read().outdated_stages(screen.language(), graded).is_empty();
+    let is_complete = !asked.is_empty() && skipped.is_empty() && missing.is_empty() && is_current;
+    let test_button = |stages: Vec<CourseStage>| {
+        screen
+            .button("test-again", say!("write-test-again"), move |screen| screen.test_stages(stages.clone()))
+    };
 
     html! {
         <section class="write-hand-in">
             if is_complete { <p data-stages="passed">{ say!("write-all-passed", stages = name_stages(asked)).into_html() }</p> }
             if !missing.is_empty() { <p data-stages="missing">{ say!("write-missing", stages = name_stages(&missing)).into_html() }</p> }
             if !skipped.is_empty() { <p data-stages="skipped">{ say!("write-skipped", stages = name_stages(&skipped)).into_html() }</p> }
+            { draw_outdated_passes(&screen.page, screen.language(), graded, test_button) }
             <HandInForm open={is_complete} />
         </section>
     }

@@ -162,13 +162,18 @@ impl ServerEditorController {
         });
     }
 
-    /// Tests the code. A failure opens at its deciding step, and a pass plays the stage's scene.
     pub fn test(&self) {
-        let job = SandboxTestJob::Test(self.store.read().stages_to_test());
-        self.start(SandboxJobKind::Test, &job, |screen, reply, tested, sandbox| {
-            screen
-                .store
-                .update(|store| screen.code.update(|code| store.finish_test(reply, tested.clone(), code)));
+        let stages = self.store.read().stages_to_test();
+        self.test_stages(stages);
+    }
+
+    /// Tests the code. A failure opens at its deciding step, and a pass plays the last stage's scene.
+    pub fn test_stages(&self, stages: Vec<CourseStage>) {
+        let job = SandboxTestJob::Test(stages.clone());
+        self.start(SandboxJobKind::Test, &job, move |screen, reply, tested, sandbox| {
+            screen.store.update(|store| {
+                screen.code.update(|code| store.finish_test(&stages, reply, tested.clone(), code))
+            });
             let outcome = screen.store.read().outcome.clone();
             match outcome {
                 LearnerCodeTestOutcome::Failed(report) => {

@@ -14,6 +14,7 @@ use crate::browser::host::spawn_local;
 use crate::jobs::{editor_bindings, sandbox};
 use crate::runs::new_run;
 use crate::state::hooks::{use_page, use_run_store, use_signal, use_view_of};
+use crate::state::learner_code::StageStatus;
 use crate::state::page_handle::PerScreenStore;
 use crate::state::setup::screen_route::ScreenRoute;
 use crate::widgets::html_builders::{join, wrap_in_element};
@@ -33,16 +34,22 @@ const MIXED_GUESTS: u8 = 2;
 
 /// Draws the stages as tabs. Beside a run they are a menu, since the player needs its share of the controls.
 fn draw_stages(screen: &ServerEditorController, store: &WriteServerStore) -> Html {
-    let has_passed = |stage| screen.code.read().has_passed(store.language(), stage);
+    let status = |stage| match screen.code.read().status(store.language(), stage) {
+        StageStatus::NotPassed => ("none", ""),
+        StageStatus::Outdated => ("outdated", "passed is-outdated"),
+        StageStatus::Passed => ("passed", "passed"),
+    };
     let label = |stage| {
         let name = say!("course-name", stage = stage_number(stage));
-        say!("write-stage", has_passed = has_passed(stage), stage = stage_number(stage), name)
+        say!("write-stage", status = status(stage).0, stage = stage_number(stage), name)
     };
     let tab = |stage: CourseStage| {
+        let is_outdated = screen.code.read().status(store.language(), stage) == StageStatus::Outdated;
+        let hint = is_outdated.then(|| say!("write-stage-outdated").to_string());
         let screen = screen.clone();
         let onclick = move |_: MouseEvent| screen.store.update(|store| store.open_stage(stage));
         html! {
-            <button type="button" class={classes!(has_passed(stage).then_some("passed"))} data-stage={stage_number(stage)} aria-current={(stage == store.stage).then_some("step")} {onclick}>
+            <button type="button" class={status(stage).1} title={hint} data-stage={stage_number(stage)} aria-current={(stage == store.stage).then_some("step")} {onclick}>
                 { label(stage).into_html() }
             </button>
         }
@@ -52,7 +59,7 @@ fn draw_stages(screen: &ServerEditorController, store: &WriteServerStore) -> Htm
     html! {
         <nav class="write-stages" aria-label={title.clone()}>
             if store.has_run() {
-                <button type="button" class={classes!("is-open", has_passed(store.stage).then_some("passed"))} data-do="stages" popovertarget={STAGE_MENU}>{ format!("{} ▾", label(store.stage)) }</button>
+                <button type="button" class={classes!("is-open", status(store.stage).1)} data-do="stages" popovertarget={STAGE_MENU}>{ format!("{} ▾", label(store.stage)) }</button>
                 <Menu id={STAGE_MENU} label={title}>{ tabs }</Menu>
             } else {
                 { tabs }

@@ -178,8 +178,13 @@ impl WriteServerStore {
 
     /// Shows a test's result, and records the passed stages unless the code came from a link. The learner may
     /// have typed on since the code was `tested`.
-    pub fn finish_test(&mut self, reply: SandboxTestResult, tested: String, code: &mut LearnerCodeStore) {
-        let stages = self.stages_to_test();
+    pub fn finish_test(
+        &mut self,
+        stages: &[CourseStage],
+        reply: SandboxTestResult,
+        tested: String,
+        code: &mut LearnerCodeStore,
+    ) {
         let (failed, outcome) = match reply {
             SandboxTestResult::Failed(report) => {
                 (Some(report.stage), LearnerCodeTestOutcome::Failed(report.into()))
@@ -192,9 +197,9 @@ impl WriteServerStore {
 
         let counts =
             |stage: &CourseStage| self.linked.is_none() && failed.is_none_or(|failed| *stage <= failed);
-        for stage in stages.into_iter().filter(counts) {
+        for stage in stages.iter().copied().filter(counts) {
             if Some(stage) == failed {
-                code.set_passed(self.own_language, stage, false);
+                code.record_failure(self.own_language, stage, &tested);
             } else {
                 code.record_pass(self.own_language, stage, &tested);
             }

@@ -4,7 +4,7 @@
 use super::assignment::AssignedStages;
 use super::store::{LearnerCodeTestOutcome, SandboxJobKind, WriteServerStore, stage_number};
 use crate::screens::learn::state::course_index::CourseIndexEntry;
-use crate::state::learner_code::LearnerCodeStore;
+use crate::state::learner_code::{LearnerCodeStore, StageStatus};
 use crate::state::page_handle::PerScreenStore;
 use crate::state::setup::screen_route::{EditorContent, LearnerCodeLink, ScreenRoute};
 use crate::state::store::namespaced_storage::{MemoryStorage, NamespacedStorage, StorageBackend};
@@ -24,7 +24,12 @@ fn list_versions(code: &LearnerCodeStore) -> Vec<String> {
 }
 
 fn pass(store: &mut WriteServerStore, tested: &str, code: &mut LearnerCodeStore) {
-    store.finish_test(SandboxTestResult::Passed(PagePassReport::default()), tested.into(), code);
+    store.finish_test(
+        &store.stages_to_test(),
+        SandboxTestResult::Passed(PagePassReport::default()),
+        tested.into(),
+        code,
+    );
 }
 
 #[test]
@@ -40,7 +45,7 @@ fn the_code_that_passed_a_stage_outlasts_edits_failures_and_other_tabs() {
     assert!(!store.is_outdated("wins"));
     pass(&mut store, "wins", &mut other);
     code.edit(PYTHON, "typed during the test", "c");
-    code.set_passed(PYTHON, CourseStage::Vote, false);
+    code.record_failure(PYTHON, CourseStage::Vote, "c");
 
     let mut code: LearnerCodeStore = open_tab(&storage);
     assert_eq!(code.restorable_stages(PYTHON), [CourseStage::Win, CourseStage::Vote]);
@@ -49,6 +54,27 @@ fn the_code_that_passed_a_stage_outlasts_edits_failures_and_other_tabs() {
     assert_eq!(list_versions(&code), ["votes", "c"]);
     assert!(code.has_passed(PYTHON, CourseStage::Vote));
     assert_eq!(code.restorable_stages(PYTHON), [CourseStage::Win]);
+}
+
+#[test]
+fn a_tick_returns_with_its_code_unless_that_code_has_failed_since() {
+    let storage = Rc::default();
+    let mut code: LearnerCodeStore = open_tab(&storage);
+    let status = || open_tab::<LearnerCodeStore>(&storage).status(PYTHON, CourseStage::Vote);
+    code.edit(PYTHON, "", "votes");
+    code.record_pass(PYTHON, CourseStage::Vote, "votes");
+    code.edit(PYTHON, "votes", "votes twice");
+    assert_eq!(status(), StageStatus::Outdated);
+    code.edit(PYTHON, "votes twice", "votes");
+    code.replace_with_imported(PYTHON, "starter");
+    assert_eq!(status(), StageStatus::NotPassed);
+    code.restore_earlier(PYTHON);
+    assert_eq!(status(), StageStatus::Passed);
+
+    code.record_failure(PYTHON, CourseStage::Vote, "votes");
+    assert_eq!(status(), StageStatus::NotPassed);
+    code.edit(PYTHON, "votes", "mended");
+    assert_eq!(list_versions(&open_tab(&storage)), ["mended", "votes", "starter"]);
 }
 
 #[test]
@@ -73,7 +99,7 @@ fn versions_outlast_conflicts_files_and_resets_and_come_back_in_turn() {
     one.edit(PYTHON, "", "a");
     one.edit(PYTHON, "a", "ab");
     other.edit(PYTHON, "a", "ac");
-    one.set_passed(PYTHON, CourseStage::Win, true);
+    one.record_pass(PYTHON, CourseStage::Win, "earlier");
     one.merge(PYTHON, "file");
     one.merge(PYTHON, "ab");
     assert!(one.has_passed(PYTHON, CourseStage::Win));
@@ -138,7 +164,7 @@ fn an_assignment_opens_at_its_first_stage_that_is_not_passed() {
         (CourseStage::Follow, CourseStage::Follow),
     ];
     for (passed, opened) in table {
-        code.set_passed(PYTHON, passed, true);
+        code.record_pass(PYTHON, passed, "earlier");
         store.open_stage(CourseStage::Storm);
         store.follow_address(&assigned, &code);
         assert_eq!(store.stage, opened);

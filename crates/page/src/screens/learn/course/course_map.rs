@@ -261,7 +261,7 @@ impl MapView<'_> {
         }
 
         let record = self.path.progress.record();
-        let state = if row.is_done(record, self.code) {
+        let state = if row.is_done(record, self.code) && row.count_outdated_stages(self.code) == 0 {
             "done"
         } else if self.path.has_begun(row) || row.count_passed_stages(self.code) > 0 {
             "begun"
@@ -350,9 +350,11 @@ fn describe_code(row: &CourseIndexEntry, code: &LearnerCodeStore) -> String {
 
     let count = stages.len();
     let about = say!("course-item-stages", count, first = *first as u32, last = *last as u32);
-    match row.count_passed_stages(code) {
-        0 => about.into(),
-        passed => format!("{about} · {}", say!("course-item-passed", passed, count)),
+    let passed = say!("course-item-passed", passed = row.count_passed_stages(code), count);
+    match (row.count_passed_stages(code), row.count_outdated_stages(code)) {
+        (0, _) => about.into(),
+        (_, 0) => format!("{about} · {passed}"),
+        (_, count) => format!("{about} · {}", say!("write-outdated-count", passed, count)),
     }
 }
 

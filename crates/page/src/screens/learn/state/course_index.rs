@@ -131,6 +131,17 @@ impl CourseIndexEntry {
         wavetank_guest::LANGUAGES.into_iter().map(count).max().unwrap_or(0)
     }
 
+    /// Counts those of its passed stages that only earlier code has passed.
+    pub fn count_outdated_stages(&self, code: &LearnerCodeStore) -> usize {
+        let stages = self.stages();
+        let count = |language| code.outdated_stages(language, &stages).len();
+        let is_best = |language: &_| {
+            stages.iter().filter(|stage| code.has_passed(*language, **stage)).count()
+                == self.count_passed_stages(code)
+        };
+        wavetank_guest::LANGUAGES.into_iter().filter(is_best).map(count).min().unwrap_or(0)
+    }
+
     /// Whether all its stages have passed, or its lesson is done in any version.
     pub fn is_done(&self, record: &CourseProgress, code: &LearnerCodeStore) -> bool {
         match self.stages().len() {

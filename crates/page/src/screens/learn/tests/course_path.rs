@@ -196,9 +196,9 @@ fn code_is_upcoming_until_its_stages_pass_in_one_language() {
     let mut learner = Learner::in_course(TEACHERS_INDEX);
     let [python, javascript] = wavetank_guest::LANGUAGES;
 
-    learner.code.set_passed(python, CourseStage::Vote, true);
-    learner.code.set_passed(javascript, CourseStage::Win, true);
+    learner.code.record_pass(python, CourseStage::Vote, "earlier");
+    learner.code.record_pass(javascript, CourseStage::Win, "earlier");
     assert_eq!(learner.upcoming(), "?write&stages=1-2");
-    learner.code.set_passed(javascript, CourseStage::Vote, true);
+    learner.code.record_pass(javascript, CourseStage::Vote, "earlier");
     assert_eq!(learner.upcoming(), "votes");
 }
