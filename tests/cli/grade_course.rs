@@ -163,8 +163,7 @@ fn an_export_names_what_the_platform_would_skip_or_misread() {
     for (path, format, line, code, message) in [
         ("Ada_1_assignsubmission_file/w", "moodle", "Participant 1,Ada,0.00,-", 0, "Ada (1) has 0 points"),
         ("Team 1_7_assignsubmission_file/w", "moodle", "Identifier", 1, "“Team 1” looks like a team"),
-        ("ada_1_2_w", "canvas", "ada,1,,0", 0, "Canvas reads the 2026 in “Final Score (2026)”"),
-        ("ada_1_2_w", "canvas", "ada,1,,0", 0, "“Final Score” is the name of one of its totals"),
+        ("ada_1_2_w", "canvas", "ada,1,,0", 0, "Canvas reads the 2026 in “Final-Score (2026)”"),
         ("doe_jo101_question_2026_11_7_w", "canvas", "doe_jo,101,,0", 0, "If a name ends in a digit"),
         ("101_question_555_9001_w", "canvas", "101,101,,0", 0, "uploads to a quiz"),
         ("s007101_question_555_9001_w", "canvas", "Points", 1, "where the ID begins"),
@@ -178,6 +177,45 @@ fn an_export_names_what_the_platform_would_skip_or_misread() {
         assert!(output.out.lines().last().unwrap().starts_with(line), "{path}: {}", output.out);
         assert!(output.code == code && output.err.contains(message), "{path}: {}", output.err);
     }
+}
+
+#[test]
+fn an_export_renames_the_columns_that_canvas_would_skip() {
+    let folder = folder("export-titles");
+    let titles = ["Final Score", "Final-Score", "Current Grade and Override Status", "Final quiz"];
+    let names = ["a.md", "b.md", "c.md", "d.md"];
+    write(
+        &folder,
+        "c/course.md",
+        format!("# C\n{}", names.map(|it| format!("- {it} (assignment)\n")).concat()),
+    );
+    for (name, title) in names.iter().zip(titles) {
+        write(&folder, &format!("c/{name}"), quiz(title));
+    }
+    write(&folder, "in/ada_1_2_w.json", progress(&names.map(|name| (name, 0))).to_file());
+
+    let output = in_folder(&folder, "grade in --assignment c --format canvas");
+    let head = "Student,ID,Section,Final--Score,Final-Score,Current-Grade and Override-Status,Final quiz";
+    assert!(output.out.lines().next().unwrap().ends_with(head), "{}", output.out);
+    assert!(!output.err.contains("Canvas"), "{}", output.err);
+}
+
+#[test]
+fn a_student_whose_later_file_has_the_new_question_is_not_called_excused() {
+    let folder = folder("course-excused");
+    let edited = quiz("Quiz").replace("Are two a majority?", "Is one too few?");
+    write(&folder, "c/course.md", "# C\n- quiz.md (assignment)\n");
+    write(&folder, "c/quiz.md", &edited);
+    let hand_in = |file: &str, text: &str| {
+        let mut saved = progress(&[("quiz.md", 1)]);
+        saved.claim_name(&saved.record.lessons[0].lesson.clone(), &ShownLesson::of(text));
+        write(&folder, file, saved.to_file());
+        in_folder(&folder, "grade in --assignment c")
+    };
+    let asked = hand_in("in/ada_1_2_w.json", &quiz("Quiz")).err;
+    write(&folder, "c/grading-decisions.txt", asked.lines().find(|it| it.starts_with("    new ")).unwrap());
+    assert!(in_folder(&folder, "grade in --assignment c").out.contains("excused"));
+    assert!(!hand_in("in/ada_1_3_w.json", &edited).out.contains("excused"));
 }
 
 #[test]

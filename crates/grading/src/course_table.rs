@@ -1,6 +1,6 @@
 //! A course's marks as a table of texts, with a row for each student.
 
-use super::mark_sheet::{MarkSheet, StudentMark, StudentMarks};
+use super::mark_sheet::{MarkSheet, MarkedWork, StudentMark, StudentMarks};
 use crate::collections::by_key;
 use crate::i18n::{LocalizedText, all, say};
 
@@ -42,7 +42,7 @@ impl MarkSheet {
             let file_name = (student.files.len() > 1).then_some(file.name.as_str());
             notes.extend(file.notes.iter().map(|note| prefix(&[file_name], note)));
 
-            for work in &file.works {
+            for work in file.works.iter().filter(|work| !self.is_superseded(student, work)) {
                 let title = (self.columns.len() > 1).then_some(self.columns[work.column].title.as_str());
                 let has_rival = file.works.iter().filter(|other| other.column == work.column).count() > 1;
                 let language = work.code.as_ref().filter(|_| has_rival).map(|code| code.language.as_str());
@@ -52,6 +52,14 @@ impl MarkSheet {
 
         notes.extend(self.list_conflicts(student));
         notes
+    }
+
+    /// Whether another file has all of this work on a lesson. Its notes may then contradict the student's mark.
+    fn is_superseded(&self, student: &StudentMarks, work: &MarkedWork) -> bool {
+        let is_marked = work.points.is_some() && work.uncertain.is_empty();
+        is_marked
+            && self.columns[work.column].stages.is_none()
+            && student.fullest_attempts(work.column).iter().all(|(_, fullest)| !std::ptr::eq(*fullest, work))
     }
 
     /// Says in which lessons and steps a student's files disagree.

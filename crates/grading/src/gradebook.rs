@@ -9,7 +9,7 @@ use super::submitter::{LearningPlatform, PlatformStudent, Submitter};
 use crate::i18n::{LocalizedText, all, say};
 
 /// Canvas takes a column whose title contains one of these for a total, and skips it.
-const CANVAS_TOTALS: [&str; 8] = [
+const CANVAS_TOTALS: [&str; 9] = [
     "Current Score",
     "Current Points",
     "Current Grade",
@@ -18,6 +18,7 @@ const CANVAS_TOTALS: [&str; 8] = [
     "Final Grade",
     "Override Score",
     "Override Grade",
+    "Override Status",
 ];
 
 /// A CSV file of marks that a learning platform imports.
@@ -84,16 +85,28 @@ impl MarkSheet {
         let mut titles = cells(&["Student", "ID", "Section"]);
         let mut points = cells(&["Points Possible", "", ""]);
         for column in &self.columns {
-            titles.push(escape_formula(&column.title));
+            let title = self.name_for_canvas(&column.title);
+            if let Some(id) = find_assignment_id(&title) {
+                cautions.push(say!("grade-canvas-title", title = title.as_str(), id));
+            }
+            titles.push(escape_formula(&title));
             points.push(column.most.to_string());
-            if let Some(words) = CANVAS_TOTALS.into_iter().find(|words| column.title.contains(words)) {
-                cautions.push(say!("grade-canvas-total", title = column.title.as_str(), words));
-            }
-            if let Some(id) = find_assignment_id(&column.title) {
-                cautions.push(say!("grade-canvas-title", title = column.title.as_str(), id));
-            }
         }
         vec![titles, points]
+    }
+
+    /// Puts a hyphen into each name of a total, or more if another column has that title. Canvas would give two columns
+    /// with one title the marks of the first.
+    fn name_for_canvas(&self, title: &str) -> String {
+        let mut hyphens = String::new();
+        loop {
+            hyphens.push('-');
+            let split = |name: String, total: &&str| name.replace(total, &total.replace(' ', &hyphens));
+            let name = CANVAS_TOTALS.iter().fold(title.to_owned(), split);
+            if name == title || self.columns.iter().all(|column| column.title != name) {
+                return name;
+            }
+        }
     }
 
     fn list_cautions(&self, student: &PlatformStudent, marks: &[StudentMark]) -> Vec<LocalizedText> {
