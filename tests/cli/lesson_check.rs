@@ -30,6 +30,15 @@ fn a_solution_that_misses_its_goal_ends_with_1_and_later_files_are_still_checked
 }
 
 #[test]
+fn a_refuted_key_ends_with_1_without_a_format_line() {
+    let path = folder("lesson-check-key").join("q.md").display().to_string();
+    let question = "ask: Does S1 lead?\n- [ ] Yes :: role(S1) = leader\n- [x] No\n";
+    fs::write(&path, format!("# Q\nminutes: 1\n\nLook.\n\n```start\nS1:L1\n```\n{question}")).unwrap();
+    let out = expect_exit(&["lesson", "check", &path], 1);
+    assert!(out.contains("q.md:10: This answer is marked as wrong"), "{out}");
+}
+
+#[test]
 fn files_that_cannot_be_read_are_named_and_the_others_are_still_checked() {
     let good = file(LESSON);
     let output = wavetank(&["lesson", "check", "none.md", &good, "nothing"]);

@@ -152,6 +152,15 @@ test("the address of each item is checked", (t) => {
   for (const [at, [item, pattern]] of items.entries()) assert.match(lines.find((line) => line.includes(`course.md:${at + 1}:`)) ?? "", pattern, item);
 });
 
+test("a key that the simulation refutes stops the course, also in an earlier format", (t) => {
+  const lesson = `${prose(2, "Look.")}ask: Is there a leader?\n- [x] Yes :: leaders = 1\n- [ ] No\n`;
+  const { at, publish } = createCourse(t);
+  for (const marker of ["", " (assignment)", " (returned)"]) {
+    assert.match(publish({ "c/course.md": `- a.md${marker}\n`, "c/a.md": lesson }, 1), /a\.md:11: This answer is marked as right/);
+  }
+  assert.equal(existsSync(at("site/course/a.md")), false);
+});
+
 test("a script opens in the player, and other texts stay files", (t) => {
   const { publish, text } = createCourse(t);
   const files = { "c/a story.txt": "elect S1\rcrash S1\r", "c/stops.txt": "elect S1\ncrash S9\n", "c/notes.txt": "Read section 5 first.\n" };

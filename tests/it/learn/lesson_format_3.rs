@@ -26,14 +26,7 @@ fn quote_lines<'a>(text: &'a str, errors: &[LessonError]) -> Vec<&'a str> {
 #[test]
 fn a_line_without_its_effect_is_a_warning_in_format_2_and_an_error_in_format_3() {
     let table = [
-        ("START ask: A?\n- [x] Yes :: leaders = 1\n- [ ] No", "- [x] Yes :: leaders = 1", "does not hold"),
-        ("START ask: A?\n- [x] Yes\n- [ ] No :: leaders = 0", "- [ ] No :: leaders = 0", "condition holds"),
         ("START ask: A?\n- [x] Yes :: leders = 0\n- [ ] No", "- [x] Yes :: leders = 0", "can't be read"),
-        (
-            "```start\nS1 1 / S2 1 / S3 1\n```\nask: A?\n- [x] No :: impossible\n- [ ] Yes",
-            "- [x] No :: impossible",
-            "does not hold",
-        ),
         ("ask: A?\n- [x] [Yes](a.pdf)\n- [ ] No", "- [x] [Yes](a.pdf)", "is a button"),
         ("ask: A?\n- [x] Yes\n  > One.\n\n  > Two.\n- [ ] No", "  > One.", "replaces it"),
         ("QUESTION \n> A quotation.", "> A quotation.", "below the answer"),
@@ -53,7 +46,6 @@ fn a_line_without_its_effect_is_a_warning_in_format_2_and_an_error_in_format_3()
             "no clients",
         ),
         ("ask: N?\nnumber: 2\n\nIt is two.", "It is two.", "above the question"),
-        ("START ask: A?\n- [x] Yes::leaders = 1\n- [ ] No", "- [x] Yes::leaders = 1", "does not hold"),
         ("ask: A?\n- [x] Yes :: `leaders = 1`\n- [ ] No", "- [x] Yes :: `leaders = 1`", "can't be read"),
         ("```setup\n# Three\nservers 3\nseed 5\n```", "```setup", "only commands"),
         ("START do: Crash :: kill S7", "", "no such server"),
@@ -84,6 +76,27 @@ fn a_line_without_its_effect_is_a_warning_in_format_2_and_an_error_in_format_3()
         assert_eq!((old.errors, quote_lines(&text, &old.warnings)), (vec![], vec![line]), "{text}");
         assert!(old.warnings[0].sentence().contains(message), "{text}: {}", old.warnings[0]);
         assert_eq!((new.errors, new.warnings), (old.warnings, vec![]), "{text}");
+    }
+}
+
+#[test]
+fn a_key_that_the_simulation_refutes_is_an_error_in_every_format() {
+    for (body, line, message) in [
+        ("START ask: A?\n- [x] Yes :: leaders = 1\n- [ ] No", "- [x] Yes :: leaders = 1", "does not hold"),
+        ("START ask: A?\n- [x] Yes\n- [ ] No :: leaders = 0", "- [ ] No :: leaders = 0", "condition holds"),
+        ("START ask: A?\n- [x] Yes::leaders = 1\n- [ ] No", "- [x] Yes::leaders = 1", "does not hold"),
+        (
+            "```start\nS1 1 / S2 1 / S3 1\n```\nask: A?\n- [x] No :: impossible\n- [ ] Yes",
+            "- [x] No :: impossible",
+            "does not hold",
+        ),
+    ] {
+        for text in [file(1, body).replace("format: 1\n", ""), file(2, body), file(3, body)] {
+            let LessonCheck { errors, warnings, .. } = check(&text);
+            assert_eq!((quote_lines(&text, &errors), warnings), (vec![line], vec![]), "{text}");
+            assert!(errors[0].sentence().contains(message), "{text}: {}", errors[0]);
+            assert!(parse_presented(&text).is_ok() && without_solutions(&text).is_err(), "{text}");
+        }
     }
 }
 

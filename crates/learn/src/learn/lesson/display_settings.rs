@@ -96,8 +96,10 @@ pub struct StepPresentation {
     pub blocks: Vec<Block>,
     /// What the learner is told once the task is solved.
     pub ending: Option<Paragraph>,
-    /// The conditions of answers that also have `[x]` or `[ ]`, by line. The mark counts, and the checker compares.
+    /// The conditions of answers that also have `[x]` or `[ ]`, by line. The checker compares the two.
     pub(super) marked_conditions: Vec<(usize, Goal)>,
+    /// The answers whose mark disagrees with their `reachable` or `impossible`.
+    pub(super) refuted_claims: Vec<LessonError>,
     /// Whether the question is if the typed state can occur.
     pub(super) asks_reachability: bool,
     /// The parts with syntax errors. Only the checker gets a step that has any.

@@ -47,7 +47,7 @@ pub(crate) fn list_findings(lesson: &Lesson, presentation: &LessonPresentation) 
             let (_, is_drawn) = values.entry((start, *index, *term)).or_insert((step.line, false));
             *is_drawn = *is_drawn || runs.iter().any(|(_, run)| has_had_entry(run, *index, *term));
         }
-        findings.extend(find_wrong_marks(step, shown, &runs[0].1));
+        findings.extend(find_unchecked_marks(shown, &runs[0].1));
         findings.extend(find_missing_server(step, shown, &runs));
         if !is_violation_known
             && let Some(finding) = runs.iter().find_map(|(line, run)| find_violation(*line, run))
@@ -120,23 +120,31 @@ fn play(script: &LessonScript, run: &mut Run, findings: &mut Vec<LessonError>) -
     Some(())
 }
 
-/// Compares the `[x]` and `[ ]` of answers with their conditions.
-fn find_wrong_marks(step: &LessonStep, shown: &StepPresentation, run: &Run) -> Vec<LessonError> {
+/// Compares the `[x]` and `[ ]` of answers with their conditions, after the predicted event. A mark that disagrees
+/// would cost students points, so it is an error in every format.
+pub(crate) fn list_refuted_marks(step: &LessonStep, shown: &StepPresentation, run: &Run) -> Vec<LessonError> {
+    let mut errors = shown.refuted_claims.clone();
+    if shown.marked_conditions.is_empty() {
+        return errors;
+    }
+
     let mut watch =
         GoalTracker::new(run, shown.marked_conditions.iter().map(|(_, goal)| goal.clone()).collect());
     watch.follow(run, u64::MAX);
-
-    let mut findings = Vec::new();
     for ((line, goal), holds) in shown.marked_conditions.iter().zip(watch.holds()) {
         let mut choices = step.question.iter().flat_map(|question| &question.choices);
         let right = choices.any(|it| it.line == *line && it.right == ChoiceCorrectnessRule::Stated(true));
-        if !goal.is_decided(&(run.world(), run.checker())) {
-            findings.push(LessonError { line: *line, what: say!("lesson-fate-unknown") });
-        } else if right != *holds {
-            findings.push(LessonError { line: *line, what: say!("lesson-wrong-mark", right) });
+        if right != *holds && goal.is_decided(&(run.world(), run.checker())) {
+            errors.push(LessonError { line: *line, what: say!("lesson-wrong-mark", right) });
         }
     }
-    findings
+    errors
+}
+
+fn find_unchecked_marks(shown: &StepPresentation, run: &Run) -> Vec<LessonError> {
+    let unknown =
+        shown.marked_conditions.iter().filter(|(_, goal)| !goal.is_decided(&(run.world(), run.checker())));
+    unknown.map(|(line, _)| LessonError { line: *line, what: say!("lesson-fate-unknown") }).collect()
 }
 
 fn find_missing_server(

@@ -1,6 +1,6 @@
 //! Validates a lesson by playing it in the simulator from start to finish.
 
-use super::findings::list_findings;
+use super::findings::{list_findings, list_refuted_marks};
 use super::playable_steps::list_playable_steps;
 use crate::i18n::{all, say};
 use crate::learn::lesson::experiment_cache::ExperimentResultsCache;
@@ -95,6 +95,7 @@ fn validate_step(
     }
 
     errors.extend(validate_rule(step, &run, from));
+    errors.extend(list_refuted_marks(step, shown, &run));
     if shown.is_intact(StepPart::Question) {
         errors.extend(validate_question(lesson, presentation, at, &run));
     }

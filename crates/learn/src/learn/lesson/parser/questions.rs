@@ -3,7 +3,9 @@
 use super::super::answer_key::CHOICES_MAX;
 use super::super::line_roles::{LineRole, StepPart};
 use super::super::markdown_line_parser::checkbox_item;
-use super::super::{AnswerChoice, AnswerKind, ChoiceCorrectnessRule, LessonStep, PredictionQuestion};
+use super::super::{
+    AnswerChoice, AnswerKind, ChoiceCorrectnessRule, LessonError, LessonStep, PredictionQuestion,
+};
 use super::LessonParser;
 use super::text::Wrapping;
 use crate::check::goal::{Goal, NumericGoalExpr};
@@ -196,7 +198,8 @@ impl LessonParser<'_> {
             match claim.mark {
                 None => choice.right = ChoiceCorrectnessRule::Stated(holds),
                 Some(right) if right != holds => {
-                    self.add_finding(claim.line, say!("lesson-wrong-mark", right))
+                    let what = say!("lesson-wrong-mark", right);
+                    self.shown.refuted_claims.push(LessonError { line: claim.line, what });
                 }
                 Some(_) => {}
             }
