@@ -12,6 +12,7 @@ pub mod figure2;
 pub mod game;
 mod goal_proposals;
 pub mod grade;
+pub mod hand_in;
 pub mod lesson;
 mod lesson_error;
 pub mod lesson_recorder;

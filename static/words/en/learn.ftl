@@ -81,7 +81,7 @@ lesson-point-unknown = “point:” or a button names { $server }, but this step
 lesson-wrong-mark = This answer is marked as { $right ->
     [yes] right, but its condition does not hold
    *[no] wrong, but its condition holds
-}. The mark is what counts, so correct either the mark or the condition.
+}. Correct either the mark or the condition.
 lesson-wrapped-line = This line does not continue the one above. Instead, it is shown with the step's text as soon as the step opens. Join the two lines, or use “format: 3”, which lets a sentence continue on the next line.
 lesson-text-below-answers = This text would be shown above the question, before the question is answered. Move the text above “ask:”, join it to “because:”, or put “---” before it.
 lesson-text-below-solution = This text is shown before the task is solved, so it may give the solution away. Move the text above the goal, or begin it with “ending:”.
@@ -444,6 +444,8 @@ assignment-one-try = You can answer this question only once.
 assignment-change = Change answer
 assignment-changing = Your saved answer counts until you give a new one.
 assignment-already-final = Your earlier answer counts. It can no longer be changed.
+assignment-presented = You can't answer an assignment while you present it. End the presentation first.
+assignment-hand-in-again = You have changed your work since you handed it in. Hand in again at the last step to make the changes count.
 assignment-no-number = Type a whole number from 0 to { $most }, or clear the field.
 assignment-points = { $points ->
     [one] 1 point
@@ -478,6 +480,8 @@ returned-score = { $points } of { $most ->
 }
 returned-about = Your teacher has returned this assignment. Choose a step to see your answer beside the right one.
 returned-no-work = Your teacher has returned this assignment, but this browser doesn't have any of your work on it. If you worked elsewhere, use “Load” below the course map to open your file.
+returned-changed = This is the work that you handed in, without your later changes.
+returned-not-handed-in = This browser has no record of a hand-in, so this is the work that is saved here.
 returned-open = { $count ->
     [one] One item is
    *[other] { $count } items are

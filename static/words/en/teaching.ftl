@@ -181,7 +181,6 @@ grade-moodle-zero = { $name } ({ $id }) has 0 points, which recent versions of M
 grade-moodle-sum = Moodle's worksheet takes one mark, so the file has the sum of all columns, out of { $most }.
 grade-moodle-ids = { $name } has two IDs, { $one } and { $other }, and so two rows. A Moodle ID is valid for only one assignment. Unless these are two different students, grade each download separately, for its own assignment.
 grade-canvas-quiz = In uploads to a quiz, Canvas joins each student's name and ID. If a name ends in a digit, put a hyphen before the ID in that file's name.
-grade-canvas-total = Canvas skips the column “{ $title }”, because “{ $words }” is the name of one of its totals. Rename the assignment here and in Canvas.
 grade-canvas-title = Canvas reads the { $id } in “{ $title }” as an assignment ID. If it is not an ID, change that heading.
 grade-system-files = System files left out, such as .DS_Store: { $system }.
 grade-no-outline = This folder has no course.md, which says what the assignments are.
@@ -262,11 +261,12 @@ grade-excused = excused from the new { -edit-noun } in step { $step }, and given
 }
 edit-item = the { -edit-noun } in step { $step } { $change ->
     [same] has changed, but counts as the same one. Earlier work is marked with today's key.
-    [replaced] is new. Students who came back to the lesson without completing this { -edit-noun } get no points for it.
-    [added] was added. Students who haven't come back to the lesson get no points for it.
+    [replaced] is new. Students who saw this { -edit-noun } but didn't complete it get no points for it.
+    [added] was added. Students who haven't seen it get no points for it.
     [excused] is new. Students who haven't seen it are excused.
     [undecided] has changed, so earlier work gets no mark until you decide whether it is still the same one.
     [secondKey] has several right choices, but only the first is accepted, so students who chose another right one get no mark. To accept them all, add “select: any”.
+    [refutedKey] has a key that the simulation contradicts, so its answers get no mark until you correct the key or its condition.
    *[conflict] has two answers from different computers, so it gets no mark.
 }
 edit-before = Before

@@ -81,7 +81,7 @@ lesson-point-unknown = “point:”或按钮指定了 { $server }，但这一步
 lesson-wrong-mark = 这个答案被标为{ $right ->
     [yes] 正确，但其条件不成立
    *[no] 错误，但其条件成立
-}。评分以标记为准，请改正其中之一。
+}。请改正标记或条件。
 lesson-wrapped-line = 这一行不会接续上一行，而是从一开始就与步骤的正文一起显示。请合并两行，或使用允许句子换行的“format: 3”。
 lesson-text-below-answers = 这段文字会在作答之前显示在问题上方。请把它移到“ask:”之前、并入“because:”，或在它前面加上“---”。
 lesson-text-below-solution = 这段文字在任务完成之前就会显示，可能泄露答案。请把它移到目标之前，或以“ending:”开头。
@@ -434,6 +434,8 @@ assignment-one-try = 这道题只能回答一次。
 assignment-change = 修改答案
 assignment-changing = 给出新答案之前，仍以已保存的答案为准。
 assignment-already-final = 以你之前的答案为准，它不能再修改。
+assignment-presented = 演示作业时不能作答。请先结束演示。
+assignment-hand-in-again = 提交之后你又修改了作答。请在最后一步重新提交，修改才会计分。
 assignment-no-number = 请输入 0 到 { $most } 之间的整数，或清空输入框。
 assignment-points = { $points } 分
 assignment-task-points = 这项任务值 { $points }。
@@ -459,6 +461,8 @@ assignment-edited-from = 原为“{ $before }”。
 returned-score = { $points } 分，满分 { $most } 分
 returned-about = 老师已发还这份作业。选择一个步骤，即可对照你的答案和正确答案。
 returned-no-work = 老师已发还这份作业。此浏览器中没有你的作答。如果你是在别处完成的，请在课程地图下方载入你的文件。
+returned-changed = 这里显示的是你提交的作答，不含之后的修改。
+returned-not-handed-in = 此浏览器中没有提交记录，因此显示的是保存在这里的作答。
 returned-open = 有 { $count } 项未计入，由老师决定。
 returned-result = { $result ->
     [right] 正确

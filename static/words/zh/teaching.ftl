@@ -171,7 +171,6 @@ grade-moodle-zero = { $name }（{ $id }）得 0 分，较新版本的 Moodle 会
 grade-moodle-sum = Moodle 的评分表只接受一个分数，因此文件中是各列的总和，满分 { $most }。
 grade-moodle-ids = { $name } 有 { $one } 和 { $other } 两个 ID，因此占两行。Moodle 的 ID 只属于一项作业：除非这是两名学生，否则请按各自的作业分别为每次下载评分。
 grade-canvas-quiz = 对于上传到测验的文件，Canvas 会把学生的姓名和 ID 连在一起。如果姓名以数字结尾，请在该文件名的 ID 前加一个连字符。
-grade-canvas-total = Canvas 会跳过“{ $title }”这一列，因为“{ $words }”是它的一项总分的名称。请在这里和 Canvas 中重命名该作业。
 grade-canvas-title = Canvas 会把“{ $title }”中的 { $id } 当作作业的 ID。如果它不是，请修改这个列标题。
 grade-system-files = 已略过的系统文件（如 .DS_Store）：{ $system } 个。
 grade-no-outline = 此文件夹中没有 course.md，无法知道有哪些作业。
@@ -244,11 +243,12 @@ grade-excused = 第 { $step } 步的新{ -edit-noun }免做，并获得该题的
 }
 edit-item = 第 { $step } 步的{ -edit-noun }{ $change ->
     [same] 已更改，但仍算作同一题。此前的作答按现在的答案评分。
-    [replaced] 是新题。回到本课却没有作答的学生在此不得分。
-    [added] 是新增的。没有回来作答的学生在此不得分。
+    [replaced] 是新题。见过它却没有作答的学生在此不得分。
+    [added] 是新增的。没有见过它的学生在此不得分。
     [excused] 是新题。没有见过它的学生免做。
     [undecided] 已更改。在你决定它是否仍是同一题之前，此前的作答不予评分。
     [secondKey] 有多个正确选项，选了靠后一项的答案不予评分。若要接受每一项，请添加“select: any”。
+    [refutedKey] 的答案与模拟结果矛盾。在你改正答案或其条件之前，作答不予评分。
    *[conflict] 有来自不同电脑的两个答案，均不予评分。
 }
 edit-before = 原来

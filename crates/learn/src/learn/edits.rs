@@ -5,10 +5,12 @@
 mod carried_work;
 mod decisions;
 mod matching;
+mod replayed_moves;
 mod words;
 
 pub use carried_work::{AnswerSource, CarriedWork, StoredWork};
 pub use decisions::{ChoiceFate, DECISIONS_FILE, Decision, Decisions, choice_letter};
+pub(super) use replayed_moves::replay_moves;
 
 use super::lesson::ShownLesson;
 use super::lesson::shown_lesson::ShownItem;
@@ -38,6 +40,8 @@ pub enum ItemChange {
     Undecided,
     /// The key marks the student's choice as a second right one, without `select: any`.
     SecondKey,
+    /// The simulation contradicts the key.
+    RefutedKey,
     /// The student's files have different answers.
     Conflict,
 }
@@ -65,6 +69,7 @@ impl ItemChange {
             ItemChange::Excused => "excused",
             ItemChange::Undecided => "undecided",
             ItemChange::SecondKey => "secondKey",
+            ItemChange::RefutedKey => "refutedKey",
             ItemChange::Conflict => "conflict",
         }
     }

@@ -1,11 +1,11 @@
 //! Grades learners' submissions. **A submission is never trusted**: the simulator decides which answers are
 //! right, and each run is replayed to check that it reaches its goals.
 
-use super::edits::{CarriedWork, ItemChange};
+use super::edits::{CarriedWork, ItemChange, replay_moves};
 use super::lesson::corrections::swap_start_state;
 use super::lesson::{
     AnswerKind, ExperimentLessonStep, ExperimentResultsCache, GoalTracker, Lesson, LessonError,
-    LessonPresentation, LessonTask, RunDisqualificationReason,
+    LessonPresentation, LessonTask, RunDisqualificationReason, list_refuted_marks,
 };
 use super::progress::{DecodedSubmittedSolution, LessonProgress, SubmittedSolution};
 use crate::timeline::{Recording, RecordingError, ReplayCursor};
@@ -35,6 +35,8 @@ struct QuestionKey {
     accepted: Vec<usize>,
     /// The choices that are marked or computed as right. In a flawed lesson, not all of them are accepted.
     right_choices: Vec<usize>,
+    /// Whether the simulation contradicts one of the marks.
+    is_refuted: bool,
 }
 
 /// The result of grading a step's goals.
@@ -112,7 +114,11 @@ impl AssignmentGrader {
             let accepted = presentation.accepted(&lesson, number, &run);
             if let Some((right, question)) = accepted.first().zip(step.question.as_ref()) {
                 questions.push((number, *right));
-                keys.push(QuestionKey { accepted, right_choices: question.right_choices(&run) });
+                keys.push(QuestionKey {
+                    accepted,
+                    right_choices: question.right_choices(&run),
+                    is_refuted: !list_refuted_marks(step, &presentation.steps[number], &run).is_empty(),
+                });
             }
             if !step.goals.is_empty() {
                 tasks.push((number, lesson.task(number)?));
@@ -185,9 +191,20 @@ impl AssignmentGrader {
     /// settles its edit in `work`, and an answer that a flawed key can't mark gets one.
     pub fn grade_carried(&self, work: &mut CarriedWork) -> StudentGrade {
         for (solution, has_same_scene) in std::mem::take(&mut work.earlier_runs) {
-            // A slider's position means nothing in another experiment.
-            if has_same_scene || self.presentation.steps[solution.step].measure.is_none() {
+            let step = solution.step;
+            let is_same = work
+                .edits
+                .iter()
+                .any(|it| (it.step, it.is_task, it.change) == (step, true, ItemChange::Same));
+            if has_same_scene {
                 work.progress.works.push(solution);
+            } else if self.presentation.steps[step].measure.is_some() {
+                // Only the teacher can say whether a slider's position means the same in another experiment.
+                work.progress.works.extend(is_same.then_some(solution));
+            } else if let Some((_, task)) = self.tasks.iter().find(|(at, _)| *at == step) {
+                let replayed = replay_moves(&solution, task, EVENTS_MAX);
+                work.progress.works.push(solution);
+                work.progress.works.extend(replayed);
             }
         }
         for solution in &mut work.progress.works {
@@ -202,10 +219,13 @@ impl AssignmentGrader {
             let has_words = work.sources.iter().any(|it| it.step == *step && it.has_words);
             let is_single = self.presentation.steps[*step].answer_kind == AnswerKind::One;
             let is_second = |chosen| key.right_choices.contains(&chosen) && !key.accepted.contains(&chosen);
-            if has_words && is_single && answer.is_some_and(is_second) {
-                work.doubt(*step, ItemChange::SecondKey);
-                *answer = None;
-            }
+            let flaw = match answer.filter(|_| has_words) {
+                Some(_) if key.is_refuted => ItemChange::RefutedKey,
+                Some(chosen) if is_single && is_second(chosen) => ItemChange::SecondKey,
+                _ => continue,
+            };
+            work.doubt(*step, flaw);
+            *answer = None;
         }
 
         for (step, outcome) in self.tasks().zip(&mut grade.tasks) {

@@ -33,6 +33,7 @@ pub use super::markdown::{InlineReferenceTarget, InlineSpan, Paragraph};
 pub use answer_key::{AnswerKind, HIDDEN, NUMBER_MAX};
 pub use attempt::{LearnerStuckReason, TaskAttempt};
 pub use authoring::checker::{LessonCheck, check_lesson, describe_slow_check, list_key_flaws};
+pub(super) use authoring::findings::list_refuted_marks;
 pub use authoring::key_text::describe_states;
 pub use authoring::student_copy::without_solutions;
 pub use authoring::validate::{judge, judge_presented};

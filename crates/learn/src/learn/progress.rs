@@ -93,6 +93,27 @@ pub struct LessonProgress {
     pub best: Option<u32>,
     /// In a challenge, whether the learner has seen the solution. That freezes `best`.
     pub looked: bool,
+    /// In a teacher's lesson, the steps that were on the screen. Without this list, all of them count as seen.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub seen: Option<Vec<usize>>,
+    /// In a course's lesson, the work as it was last handed in.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub handed_in: Option<HandIn>,
+}
+
+/// What a [`LessonProgress`] held when the student handed it in.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct HandIn {
+    /// Counts the hand-ins of the lesson, from 1.
+    pub number: u32,
+    /// The answers, in the order of their steps.
+    pub answers: Vec<(usize, RecordedAnswer)>,
+    /// The goals that had a solution, as numbers of step and goal. Solutions are only ever added, so they need no copy.
+    pub solved: Vec<(usize, usize)>,
+    /// The steps that had been on the screen.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub seen: Option<Vec<usize>>,
 }
 
 /// A learner's progress in all lessons.

@@ -161,6 +161,14 @@ impl StoredProgress {
             match self.record.lessons.iter_mut().find(|ours| ours.lesson == theirs.lesson) {
                 Some(ours) => {
                     ours.best = ours.best.into_iter().chain(theirs.best).min();
+                    match &theirs.seen {
+                        Some(steps) => ours.see(steps),
+                        None => ours.seen = None,
+                    }
+                    let number = |one: &LessonProgress| one.handed_in.as_ref().map(|it| it.number);
+                    if number(&theirs) > number(ours) {
+                        ours.handed_in.clone_from(&theirs.handed_in);
+                    }
                     ours.merge(
                         &LessonProgress::default(),
                         &LessonProgress { step: ours.step.max(theirs.step), ..theirs },
@@ -225,7 +233,7 @@ impl StoredProgress {
         self.shown.iter().find(|(other, _)| other == name).map(|(_, shown)| shown)
     }
 
-    /// Returns the name under which progress in this text is stored: `name`, unless that holds work on another.
+    /// Returns the name under which progress in this text is stored: `name`, unless another text has it.
     pub fn claim_name(&mut self, name: &str, shown: &ShownLesson) -> String {
         let plain = without_text_digest(name);
         let own = self.shown.iter().find(|(other, it)| it == shown && without_text_digest(other) == plain);
@@ -233,11 +241,8 @@ impl StoredProgress {
             return own.clone();
         }
 
-        let has_work = |one: &LessonProgress| !one.answers.is_empty() || !one.reached.is_empty();
-        let is_taken = self.shown(name).is_some()
-            && self.record.lessons.iter().any(|one| one.lesson == name && has_work(one));
-        let name = if is_taken { format!("{plain}.{}", shown.digest()) } else { name.into() };
-        self.shown.retain(|(other, _)| *other != name);
+        let name =
+            if self.shown(name).is_some() { format!("{plain}.{}", shown.digest()) } else { name.into() };
         self.shown.push((name.clone(), shown.clone()));
         name
     }
@@ -303,6 +308,13 @@ fn to_value(value: &impl Serialize) -> Value {
 }
 
 impl LessonProgress {
+    /// Records that these steps were on the screen.
+    pub fn see(&mut self, steps: &[usize]) {
+        if let Some(seen) = &mut self.seen {
+            merge(seen, &[], steps, PartialEq::eq);
+        }
+    }
+
     /// Makes the changes from `before` to `after` in this progress, which another tab may have changed since `before`.
     pub fn merge(&mut self, before: &LessonProgress, after: &LessonProgress) {
         merge(&mut self.answers, &before.answers, &after.answers, |one, other| one.0 == other.0);

@@ -39,14 +39,21 @@ pub struct AnswerSource {
 /// What one stored text has for one of today's items.
 #[derive(Default)]
 struct Attempt {
-    /// `None` if the student saw today's item.
+    /// `None` if the text has today's item.
     edit: Option<ItemEdit>,
     answer: Option<RecordedAnswer>,
     has_work: bool,
     has_words: bool,
+    /// Whether the item's step was on the student's screen.
+    was_on_screen: bool,
 }
 
 impl Attempt {
+    /// Whether the text has today's item, or one that counts as the same.
+    fn is_same_item(&self) -> bool {
+        matches!(self.change(), None | Some(ItemChange::Same))
+    }
+
     fn change(&self) -> Option<ItemChange> {
         self.edit.as_ref().map(|edit| edit.change)
     }
@@ -101,7 +108,7 @@ impl CarriedWork {
             is_certain: true,
             has_words: false,
         }));
-        Attempt { answer, has_work: answer.is_some(), ..Attempt::default() }
+        Attempt { answer, has_work: answer.is_some(), was_on_screen: true, ..Attempt::default() }
     }
 
     fn add_match(&mut self, from: &LessonProgress, found: &ItemMatch) -> Attempt {
@@ -109,6 +116,8 @@ impl CarriedWork {
         let mut change = found.change;
         let mut attempt = Attempt { has_words: true, ..Attempt::default() };
         for earlier in &found.before {
+            attempt.was_on_screen |=
+                from.seen.as_ref().is_none_or(|steps| steps.contains(&earlier.seen.step));
             if earlier.seen.is_task() {
                 attempt.has_work |= self.add_runs(from, earlier);
             } else if let Some(stored) = find_answer(from, earlier.seen.step) {
@@ -174,13 +183,14 @@ impl CarriedWork {
             return self.edits.extend(counting.edit.clone());
         }
 
-        // A student who has had today's item is not excused from it.
-        let has_seen = attempts.iter().any(|it| matches!(it.change(), None | Some(ItemChange::Same)));
+        // A student who has seen today's item is not excused from it.
+        let has_seen = attempts.iter().any(|it| it.is_same_item() && it.was_on_screen);
         let edit = if has_seen {
             let replaced = worked().next_back().and_then(|it| it.edit.clone());
             replaced.map(|edit| ItemEdit { change: ItemChange::Replaced, ..edit })
         } else {
-            attempts.iter().max_by_key(|it| (it.change(), it.has_work)).and_then(|it| it.edit.clone())
+            let changed = attempts.iter().filter(|it| !it.is_same_item());
+            changed.max_by_key(|it| (it.change(), it.has_work)).and_then(|it| it.edit.clone())
         };
         self.edits.extend(edit);
     }

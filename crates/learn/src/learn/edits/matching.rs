@@ -1,10 +1,20 @@
 //! Finds the questions and tasks of one text of a lesson in another. Only an identical item counts by itself. Any
 //! other pair is a proposal, on which the teacher decides.
 
-use super::words::Words;
+use super::words::{Words, count_unshared};
 use super::{ChoiceFate, Decisions, ItemChange};
 use crate::collections::sort;
 use crate::learn::lesson::shown_lesson::{ShownItem, ShownLesson, digest};
+
+/// The most that two texts may differ, in percent, if one is to be proposed as a correction of the other.
+const UNSHARED_PERCENT_MAX: usize = 40;
+
+/// Orders the earlier items that one of today's may be a correction of. The first field counts most.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Distance {
+    words: usize,
+    has_other_scene: bool,
+}
 
 /// How much two items have in common. Each level includes those before it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -66,6 +76,23 @@ impl<'a> Version<'a> {
         }
     }
 
+    /// `None` unless both ask for nearly the same thing.
+    fn distance(&self, now: &Version) -> Option<Distance> {
+        let (unshared, all) = count_unshared(&self.text.0, &now.text.0);
+        if self.shown.is_task() != now.shown.is_task() || 100 * unshared > UNSHARED_PERCENT_MAX * all {
+            return None;
+        }
+
+        let [one, other] = [self, now].map(|version| {
+            let choices = version.choices.iter().map(|(words, _)| words.0.as_str());
+            version.intro.0.clone() + &String::from_iter(choices)
+        });
+        Some(Distance {
+            words: unshared + count_unshared(&one, &other).0,
+            has_other_scene: self.shown.scene != now.shown.scene,
+        })
+    }
+
     fn pair_equal_choices(&self, now: &Version) -> Vec<Option<usize>> {
         let mut pairs = Pairs { partners: vec![None; now.choices.len()], earlier: self.choices.len() };
         pairs.add_first(&|from, to| {
@@ -115,6 +142,23 @@ impl Pairs {
             {
                 self.partners[to] = Some(from);
             }
+        }
+    }
+
+    /// Pairs the closest leftovers, then the next closest, and so on. At a tie it leaves the rest to the teacher.
+    fn add_closest(&mut self, distance: &dyn Fn(usize, usize) -> Option<Distance>) {
+        let free = (0..self.partners.len()).filter(|to| self.partners[*to].is_none());
+        let pairs = free.flat_map(|to| self.leftovers().map(move |from| (from, to)));
+        let measured = pairs.filter_map(|(from, to)| Some((distance(from, to)?, from, to)));
+        let mut open = Vec::from_iter(measured);
+        sort(&mut open);
+
+        while let Some(&(least, from, to)) = open.first() {
+            let rivals = open.extract_if(.., |pair| pair.1 == from || pair.2 == to);
+            if rivals.filter(|pair| pair.0 == least).count() > 1 {
+                return;
+            }
+            self.partners[to] = Some(from);
         }
     }
 }
@@ -195,9 +239,14 @@ pub(super) fn match_items<'a>(
     pairs.add_unique(&|from, to| shares(Overlap::Everything, from, to));
     let identical = pairs.partners.clone();
     pairs.add_first(&|from, to| find_decided(from, to).is_some());
-    for level in [Overlap::Choices, Overlap::Intro, Overlap::Text, Overlap::Role] {
+    for level in [Overlap::Choices, Overlap::Intro, Overlap::Text] {
         pairs.add_unique(&|from, to| shares(level, from, to));
     }
+    pairs.add_closest(&|from, to| {
+        let (before, now) = choose_language(&old[from], &new[to]);
+        before.distance(now)
+    });
+    pairs.add_unique(&|from, to| shares(Overlap::Role, from, to));
 
     let describe = |(to, now): (usize, &'a Item<'a>)| {
         if let Some(from) = identical[to] {

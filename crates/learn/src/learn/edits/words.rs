@@ -1,11 +1,14 @@
 //! Compares texts word by word. Only spacing, emphasis, a sentence's first capital, and an added or dropped article
 //! are ignored, because any other edit can change the meaning.
 
+use crate::collections::sort;
 use pulldown_cmark::{Event, Parser, Tag};
 
 const ARTICLES: [&str; 3] = ["a", "an", "the"];
 /// Chinese and its neighbours begin here. They have no spaces, so each character is a word.
 const FIRST_IDEOGRAPH: char = '\u{2e80}';
+/// The most characters of a text that [`count_unshared`] looks at, since a student's file may be forged.
+const COMPARED_MAX: usize = 5000;
 
 /// The words and signs of a text, with one space after each.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -59,6 +62,17 @@ impl Words {
             }
         }
     }
+}
+
+/// Compares two texts by their runs of three characters, of which a typo changes only a few. Returns how many runs
+/// only one of the texts has, and how many both have in all.
+pub(super) fn count_unshared(one: &str, other: &str) -> (usize, usize) {
+    let [one, other] = [one, other].map(|text| Vec::from_iter(text.chars().take(COMPARED_MAX)));
+    let runs = one.windows(3).map(|run| (run, 1)).chain(other.windows(3).map(|run| (run, -1)));
+    let mut runs: Vec<(&[char], isize)> = runs.collect();
+    sort(&mut runs);
+    let surplus = |same: &[(&[char], isize)]| same.iter().map(|(_, side)| side).sum::<isize>().unsigned_abs();
+    (runs.chunk_by(|one, next| one.0 == next.0).map(surplus).sum(), runs.len())
 }
 
 fn is_letter(letter: char) -> bool {

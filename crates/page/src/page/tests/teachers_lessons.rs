@@ -9,6 +9,9 @@ use crate::screens::learn::loading::custom_lesson_library::{
 };
 use crate::screens::learn::loading::lesson_errors;
 use crate::screens::learn::playing::scripted_run_playback;
+use crate::screens::learn::state::lesson_progress_store;
+use crate::screens::learn::state::open_lesson_state::OpenLessonState;
+use crate::screens::learn::work::hand_in::hand_in_as;
 use std::cell::RefCell;
 use wavetank_sim::timeline::link::link_of_lesson;
 use yew::Callback;
@@ -184,4 +187,41 @@ fn a_plot_is_neither_shown_nor_printed_before_its_question_is_answered_for_good(
     page.assert_says(".lesson", "It can no longer be changed.");
     assert_eq!(page.attributes("[name=answer][readonly]", "value"), ["20"]);
     assert!(page.has(".lesson-plot") && !page.has("[data-do=lesson-change]"));
+}
+
+#[test]
+fn a_student_who_changes_an_answer_is_asked_to_hand_in_again() {
+    let learner = open_assignment("# Quiz\nformat: 2\nminutes: 1\n\nThink.\n\nask: How many?\nnumber: ?\n");
+    let asks = || learner.render().text(".lesson").contains("Hand in again");
+    let answer = |number| {
+        lesson_progress_store::update_lesson(&learner.page(), OpenLessonState::unlock_answer);
+        scripted_run_playback::submit_answer(&learner.page(), Some(number));
+    };
+    answer(1);
+    hand_in_as(&learner.page(), "ada".into());
+    assert!(!asks());
+    answer(2);
+    assert!(asks());
+    hand_in_as(&learner.page(), "ada".into());
+    assert!(!asks());
+}
+
+#[test]
+fn an_answer_in_a_presentation_is_not_the_lecturers() {
+    for address in ["?lesson=votes&step=3", "?lesson=quiz"] {
+        let learner = Learner::open(&format!("{address}&present"));
+        learner.answer(1);
+        assert!(learner.render().has(".present .because"), "{address}");
+        let keys = Vec::from_iter(learner.storage.items.borrow().keys().cloned());
+        assert!(keys.iter().all(|key| !key.starts_with("lessons")), "{address}: {keys:?}");
+    }
+}
+
+#[test]
+fn a_lesson_whose_key_is_refuted_opens_with_its_error() {
+    let text =
+        "# A\nminutes: 1\n\nSo.\n\n```start\nservers 3\n```\nask: A?\n- [x] a :: leaders = 1\n- [ ] b\n";
+    let learner = open_file("a.md", text);
+    assert!(learner.render().has(".lesson .choice"));
+    check(&learner).assert_says(".flaws li", "a.md:10: This answer is marked as right");
 }

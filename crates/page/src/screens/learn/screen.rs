@@ -165,9 +165,12 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
         }
     });
 
-    // Starting or ending a presentation hides a returned quiz's key, or brings it back.
+    // A presentation hides a returned quiz's key. Its end brings back the key, and the learner's own progress.
     let presented = page.clone();
-    use_effect_with((), move |()| step_navigation::reopen_returned_question(&presented));
+    use_effect_with(page.layout, move |_| {
+        lesson_progress_store::follow_layout(&presented);
+        step_navigation::reopen_returned_question(&presented);
+    });
 
     let Some(open) = open else { return Html::default() };
     // An outdated step has yet to record what it reveals.

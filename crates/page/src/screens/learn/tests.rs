@@ -3,6 +3,7 @@
 mod assignment_answers;
 mod course_path;
 mod edited_assignments;
+mod handed_in;
 mod presenting;
 mod random_edits;
 mod solving;

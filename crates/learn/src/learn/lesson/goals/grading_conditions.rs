@@ -136,6 +136,10 @@ impl LessonTask {
         watch.reached().iter().all(|reached| *reached).then(|| watch.moves())
     }
 
+    pub(crate) fn given(&self) -> &Recording {
+        &self.given
+    }
+
     pub(crate) fn begun(&self) -> &Run {
         &self.begun
     }

@@ -67,6 +67,10 @@ fn name_attempt(page: &PageHandle, open: &OpenLessonState) -> Option<String> {
     if page.removals() > 0 {
         student += &format!(".{}", page.removals());
     }
+    // What an audience has solved must not be resumed as the presenter's own work.
+    if lesson_progress_store::is_presented(page) {
+        student += ".presented";
+    }
     (page.layout != PageDisplayMode::Embed)
         .then(|| format!("{student} {} {}\n", open.progress.step, open.progress.lesson))
 }
@@ -160,6 +164,7 @@ pub fn check_new_events(page: &PageHandle) {
             && !open.step().goals.is_empty()
             && open.step_presentation().measure.is_none()
             && open.step_state.solved_run.is_none()
+            && !open.step_state.is_outdated
     }) else {
         return;
     };

@@ -30,6 +30,10 @@ pub fn submit_answer(page: &PageHandle, chosen: Option<usize>) {
     lesson_progress_store::get(page).update(PerScreenStore::refresh);
     let Some(open) = lesson_progress_store::lesson(page) else { return };
     let Some(question) = open.pending_question().filter(|_| !open.is_waiting()) else { return };
+    // An answer that isn't stored would let a student see what follows from it, and then give another.
+    if open.presentation.is_assignment && lesson_progress_store::is_presented(page) {
+        return page.warn(say!("assignment-presented"));
+    }
     if open.assignment().is_some_and(|assignment| assignment.is_final(open.progress.step)) {
         return page.warn(say!("assignment-already-final"));
     }
@@ -48,8 +52,7 @@ pub fn submit_answer(page: &PageHandle, chosen: Option<usize>) {
         lesson_progress_store::count_answer(page, chosen == right);
     } else if chosen.is_some() && !open.is_teachers() {
         let lesson = open.reviewed_lesson().unwrap_or(open.name());
-        lesson_progress_store::get(page)
-            .update(|store| store.repeat_answer(lesson, open.progress.step, Some(chosen == Some(right))));
+        lesson_progress_store::repeat_answer(page, lesson, open.progress.step, Some(chosen == Some(right)));
     }
     if question.then.is_some() {
         play_clip(run_store, clip);

@@ -33,7 +33,8 @@ pub fn open_loaded(page: &PageHandle, found: Option<LoadedLesson>) {
     let mut open = OpenLessonState::new(found, work.progress.clone(), link.clone());
     open.earlier = store.read().earlier_work(&work);
     if open.is_returned {
-        let graded = ReturnedWork::grade(&open.lesson, &open.presentation, work);
+        let hand_in = store.read().saved().hand_in_state(open.name());
+        let graded = ReturnedWork::grade(&open.lesson, &open.presentation, work, hand_in);
         let report = |error| scripted_run_playback::report_lesson_error(&page.run_store(), &error);
         open.returned = graded.map_err(report).ok().map(Rc::new);
         open.progress.step = open.lesson.reading_order().pop().unwrap_or(0);
@@ -159,7 +160,8 @@ pub fn next(page: &PageHandle) {
 /// Saves what is entered for an assignment's question. Returns `false` if the student has to stay: to correct it,
 /// or to see the rest of the step.
 fn save_before_leaving(page: &PageHandle) -> bool {
-    let Some(open) = lesson(page).filter(OpenLessonState::has_unsaved_answer) else { return true };
+    let can_save = |open: &OpenLessonState| open.has_unsaved_answer() && !open.is_presented;
+    let Some(open) = lesson(page).filter(can_save) else { return true };
     let step = open.progress.step;
     scripted_run_playback::submit_draft(page)
         && open.assignment().and_then(|assignment| assignment.revealing_step(step)) != Some(step)

@@ -8,6 +8,7 @@ use super::open_lesson_state::{EarlierWork, LoadedLesson, OpenLessonState, is_ad
 use super::progress_change::ProgressChange;
 use super::repeated_answers::{QuestionResult, RepeatedAnswers};
 use crate::state::page_handle::{PageHandle, PerScreenStore};
+use crate::state::page_state::PageDisplayMode;
 use crate::state::store::StoreRef;
 use crate::state::store::namespaced_storage::NamespacedStorage;
 use crate::state::store::persisted_value::{Persistable, PersistedValue};
@@ -128,10 +129,13 @@ impl LessonProgressStore {
         self.record().lessons.iter().find(|progress| progress.lesson == lesson).cloned()
     }
 
-    /// Returns the work that counts for a lesson whose progress has this name, if it is begun.
+    /// Returns the work that counts for a lesson whose progress has this name, if it is begun. Once the lesson is
+    /// returned, that is the work that was handed in.
     pub fn work(&self, name: &str, loaded: &LoadedLesson) -> Option<CarriedWork> {
         let Some(shown) = &loaded.shown else { return self.progress(name).map(CarriedWork::from) };
-        self.combined.carry(name, &[&loaded.presentation.students_version], shown, &loaded.decisions)
+        let handed_in = if loaded.is_returned { self.combined.handed_in(unversioned(name)) } else { None };
+        let saved = handed_in.as_ref().unwrap_or(&self.combined);
+        saved.carry(name, &[&loaded.presentation.students_version], shown, &loaded.decisions)
     }
 
     /// Returns what an open lesson has to know of the work on its earlier texts.
@@ -213,6 +217,21 @@ impl LessonProgressStore {
         self.lesson = Some(open);
     }
 
+    /// Follows the page into a presentation, or out of it. The learner then gets their own progress back.
+    fn set_presented(&mut self, is_presented: bool) {
+        let Some(mut open) = self.lesson.take() else { return };
+        open.is_presented = is_presented;
+        if !is_presented && !open.is_returned && !open.is_quiz() {
+            let LessonProgress { lesson, step, answers, reached, .. } = std::mem::take(&mut open.progress);
+            let stored = self.work(&lesson, &open).map(|work| work.progress).unwrap_or_default();
+            open.step_state.is_outdated |=
+                answers.len() > stored.answers.len() || reached.len() > stored.reached.len();
+            open.progress = LessonProgress { lesson, step, ..stored };
+            open.visited.retain(|visited| *visited == step);
+        }
+        self.lesson = Some(open);
+    }
+
     /// Stores what has changed in the lesson, beside what other tabs have done in it.
     fn replace_lesson(&mut self, mut lesson: OpenLessonState) {
         if self.is_presenting || lesson.is_returned {
@@ -226,10 +245,8 @@ impl LessonProgressStore {
             self.seen.edit(move |seen| seen.0.push(step.clone()));
         }
 
-        let Some(old) = self.lesson.replace(lesson.clone()).filter(|old| !old.is_quiz() && !old.is_review())
-        else {
-            return;
-        };
+        let is_stored = |old: &OpenLessonState| !old.is_quiz() && !old.is_review() && !old.is_presented;
+        let Some(old) = self.lesson.replace(lesson.clone()).filter(is_stored) else { return };
         let change = ProgressChange::between(&old, &lesson, &self.combined);
         if !change.is_empty() {
             let record = if belongs_to_course(name) { &mut self.course } else { &mut self.shared };
@@ -248,7 +265,22 @@ pub fn lesson(page: &PageHandle) -> Option<OpenLessonState> {
     page.latest().screen.is_lesson().then(|| get(page).read().lesson.clone())?
 }
 
+/// Whether the page is in *Present*, where no progress is stored.
+pub fn is_presented(page: &PageHandle) -> bool {
+    page.latest().layout == PageDisplayMode::Present
+}
+
+/// Tells the open lesson if a presentation has begun or ended.
+pub fn follow_layout(page: &PageHandle) {
+    let is_presented = is_presented(page);
+    let has_changed = get(page).read().lesson.as_ref().is_some_and(|open| open.is_presented != is_presented);
+    if has_changed {
+        get(page).update(|store| store.set_presented(is_presented));
+    }
+}
+
 pub fn update_lesson(page: &PageHandle, change: impl FnOnce(&mut OpenLessonState)) {
+    follow_layout(page);
     let Some(mut lesson) = get(page).read().lesson.clone() else { return };
     change(&mut lesson);
     save_lesson(page, lesson);
@@ -268,7 +300,16 @@ fn save_lesson(page: &PageHandle, lesson: OpenLessonState) {
 
 /// Counts the answer to a practice question.
 pub fn count_answer(page: &PageHandle, is_right: bool) {
-    get(page).update(|store| store.edit(move |saved| saved.record.count(is_right)));
+    if !is_presented(page) {
+        get(page).update(|store| store.edit(move |saved| saved.record.count(is_right)));
+    }
+}
+
+/// Calls [`LessonProgressStore::repeat_answer`], except in a presentation.
+pub fn repeat_answer(page: &PageHandle, lesson: &str, step: usize, is_right: Option<bool>) {
+    if !is_presented(page) {
+        get(page).update(|store| store.repeat_answer(lesson, step, is_right));
+    }
 }
 
 /// Whether the student has ever begun a lesson. This runs at start-up, so it avoids parsing the progress.

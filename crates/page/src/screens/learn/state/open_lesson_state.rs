@@ -117,6 +117,10 @@ pub struct OpenLessonState {
     pub progress: LessonProgress,
     /// In an assignment, the steps that have revealed an answer by opening. They are saved too.
     pub seen_steps: Vec<usize>,
+    /// The steps that have been on the screen since the lesson was opened.
+    pub visited: Vec<usize>,
+    /// Whether the lesson is being presented. Its progress is then the audience's, and isn't stored.
+    pub is_presented: bool,
     /// What remains to be said of work on earlier texts of the lesson.
     pub earlier: EarlierWork,
     /// The marks of a returned assignment, in which nothing more is saved.
@@ -251,6 +255,8 @@ impl OpenLessonState {
             link,
             progress,
             seen_steps: Vec::new(),
+            visited: Vec::new(),
+            is_presented: false,
             earlier: EarlierWork::default(),
             returned: None,
             drafts: BTreeMap::new(),
@@ -286,6 +292,9 @@ impl OpenLessonState {
         self.tracker = Rc::default();
 
         let step = self.progress.step;
+        if !self.is_waiting() && !self.visited.contains(&step) {
+            self.visited.push(step);
+        }
         self.step_state.answer = self.returned.as_ref().and_then(|work| work.answer(step));
         let Some(assignment) = self.assignment() else { return self.drafts.clear() };
         let reveals = !self.is_waiting() && assignment.revealed_by_opening(step).next().is_some();

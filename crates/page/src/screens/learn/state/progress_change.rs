@@ -17,6 +17,9 @@ pub struct ProgressChange {
     start: LessonProgress,
     /// The questions of an assignment that were answered. There the latest answer counts, and else the first.
     answered: Vec<usize>,
+    visited: Vec<usize>,
+    /// Whether a step with an edited item has just come onto the screen, which may be all that has happened.
+    shows_edit: bool,
 }
 
 impl ProgressChange {
@@ -40,7 +43,10 @@ impl ProgressChange {
             .lessons
             .iter()
             .find(|it| it.lesson == after.lesson && combined.shown(&it.lesson).is_none());
-        let start = if new.shown.is_some() { own.cloned().unwrap_or_default() } else { before.clone() };
+        let unseen = LessonProgress { seen: Some(Vec::new()), ..LessonProgress::default() };
+        let start = if new.shown.is_some() { own.cloned().unwrap_or(unseen) } else { before.clone() };
+        let shows_edit =
+            old.visited != new.visited && new.earlier.edits.iter().any(|it| it.step == after.step);
         ProgressChange {
             before,
             after,
@@ -48,11 +54,13 @@ impl ProgressChange {
             decisions: Rc::clone(&new.decisions),
             start,
             answered,
+            visited: new.visited.clone(),
+            shows_edit,
         }
     }
 
     pub fn is_empty(&self) -> bool {
-        self.before == self.after && self.answered.is_empty()
+        self.before == self.after && self.answered.is_empty() && !self.shows_edit
     }
 
     pub fn apply(&self, saved: &mut StoredProgress) {
@@ -70,6 +78,7 @@ impl ProgressChange {
         progress.answers.retain(|(step, _)| !answered.contains(step));
         progress.answers.extend(after.answers.iter().filter(|(step, _)| answered.contains(step)));
         progress.merge(before, after);
+        progress.see(&self.visited);
         lessons.push(progress);
     }
 }

@@ -3,6 +3,7 @@
 use super::given_answer::ChosenAndCorrectAnswer;
 use wavetank_learn::learn::edits::{CarriedWork, ItemChange};
 use wavetank_learn::learn::grade::{AssignmentGrader, TaskGradingOutcome};
+use wavetank_learn::learn::hand_in::HandInState;
 use wavetank_learn::learn::lesson::{Lesson, LessonError, LessonPresentation};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -29,6 +30,7 @@ pub struct ReturnedItem {
 pub struct ReturnedWork {
     /// In the order of their steps.
     pub items: Vec<ReturnedItem>,
+    pub hand_in: HandInState,
     /// Each question's step, with the student's answer and the key.
     answers: Vec<(usize, ChosenAndCorrectAnswer)>,
 }
@@ -38,6 +40,7 @@ impl ReturnedWork {
         lesson: &Lesson,
         presentation: &LessonPresentation,
         mut work: CarriedWork,
+        hand_in: HandInState,
     ) -> Result<ReturnedWork, LessonError> {
         let grader = AssignmentGrader::presented(lesson.clone(), presentation.clone())?;
         let grade = grader.grade_carried(&mut work);
@@ -67,6 +70,7 @@ impl ReturnedWork {
         Ok(ReturnedWork {
             items: wavetank_base::collections::by_key(items, |item| item.step),
             answers: answers.collect(),
+            hand_in,
         })
     }
 

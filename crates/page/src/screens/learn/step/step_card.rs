@@ -23,6 +23,7 @@ use crate::widgets::button::page_button;
 use crate::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
 use wavetank_base::i18n::say;
+use wavetank_learn::learn::hand_in::HandInState;
 use wavetank_learn::learn::progress::CourseProgress;
 use yew::prelude::*;
 
@@ -53,6 +54,9 @@ pub fn StepCard() -> Html {
         && page.layout != PageDisplayMode::Present;
     let assignment = open.assignment();
     let has_hand_in = assignment.is_some() && open.is_last();
+    let has_changed_since_hand_in = assignment.is_some()
+        && lesson_progress_store::get(&page).read().saved().hand_in_state(open.name())
+            == HandInState::Changed;
     let was_solved =
         is_task && !open.is_solved() && assignment.is_some_and(|it| it.has_solved(open.progress.step));
 
@@ -90,6 +94,7 @@ pub fn StepCard() -> Html {
                 if is_task && has_hand_in { { goal_status_and_hints::draw_status(&page, open) } }
                 if open.is_quiz() { { draw_tally(lesson_progress_store::get(&page).read().record()) } }
                 if open.is_last() && !is_end { { draw_returned(&page, open) } }
+                if has_changed_since_hand_in { <p class="par">{ say!("assignment-hand-in-again").into_html() }</p> }
                 if let Some(assignment) = assignment {
                     if open.is_last() {
                         { assignment_summary::draw_summary(&page, assignment) }

@@ -3,12 +3,13 @@
 use super::*;
 use crate::screens::learn::state::returned_work::ItemResult;
 use wavetank_grading::GradeReportFormat;
+use wavetank_learn::learn::progress::SubmittedSolution;
 
 const RIGHT: &str = "- [x] The terms of the last entries\n";
 const WRONG: &str = "- [ ] The length of the logs\n";
 
 /// A student with all five points of [`QUIZ`].
-fn finish_quiz() -> StudentTab {
+pub(super) fn finish_quiz() -> StudentTab {
     let tab = StudentTab::in_assignment(&Rc::default(), QUIZ, 0);
     for (step, right) in [(SEVERAL, 0b011), (NUMBER, 3), (CHOICE, 1)] {
         tab.go_to(step);
@@ -130,17 +131,125 @@ fn another_cluster_pairs_each_question_with_itself_and_one_flag_accepts_them() {
     let (tab, text) = (finish_quiz(), edit("manual\n", "manual\nseed 2\n"));
     let edits = open_edits(&tab.grade(&text));
     assert!(
-        edits.len() == 4
+        edits.len() == 3
             && edits.iter().all(|it| it.before.len() == 1 && it.before[0].remark.contains("cluster"))
     );
     let assuming = Decisions { assumes_same: true, ..Decisions::default() };
-    assert_eq!(export(&tab.grade_decided(&text, &assuming)), Some(4));
+    assert_eq!(export(&tab.grade_decided(&text, &assuming)), Some(5));
+}
+
+#[test]
+fn a_typo_in_each_question_pairs_it_with_its_own_earlier_version() {
+    let ask = |text: &str| format!("ask: {text}\n- [x] Yes\n- [ ] No\n");
+    let start = |state: &str| format!("```start\n{state}\n```\n");
+    let write = |steps: &[String; 3]| {
+        format!("# Quiz\nformat: 3\nminutes: 1\n\nThink.\n\n{}", steps.join("\n---\n\nThink.\n\n"))
+    };
+    let unlike = ["Can a comitted entry be lost?", "Is 3 the smalest majority?", "Who laeds now?"];
+    let alike = ["Can S1 win the electon?", "Can S2 win the electon?", "Can S3 win the electon?"];
+    let chinese = ["已提文的条目会丢失吗？", "领道者可以覆盖条目吗？", "三台是多树派吗？"];
+    let by_cluster = ["S1 1", "S1 11", "S1 111"].map(|state| start(state) + &ask("Is entry 1 comitted?"));
+    let by_intro = ["S1 has crashd.", "S2 has crashd.", "S3 has crashd."]
+        .map(|intro| format!("{intro}\n\n{}", ask("Is there a leader?")));
+    let typos = [
+        ("comitted", "committed"),
+        ("smalest", "smallest"),
+        ("laeds", "leads"),
+        ("electon", "election"),
+        ("crashd", "crashed"),
+        ("提文", "提交"),
+        ("领道", "领导"),
+        ("多树", "多数"),
+    ];
+
+    for mut steps in [unlike.map(ask), alike.map(ask), chinese.map(ask), by_cluster, by_intro] {
+        // Only the first answer is right, and only its question has points, so a wrong pair changes the mark.
+        steps[0] += "points: 7\n";
+        let tab = StudentTab::in_assignment(&Rc::default(), &write(&steps), 0);
+        for (step, chosen) in [0, 1, 1].into_iter().enumerate() {
+            tab.go_to(step);
+            tab.answer(chosen);
+        }
+
+        steps.rotate_left(1);
+        let text = typos.iter().fold(write(&steps), |text, (typo, word)| text.replace(typo, word));
+        let class = tab.grade(&text);
+        assert_eq!(Vec::from_iter(open_edits(&class).iter().map(|it| it.before.len())), [1; 3], "{text}");
+        assert_eq!(export(&class), None, "{text}");
+        let assuming = Decisions { assumes_same: true, ..Decisions::default() };
+        assert_eq!(export(&tab.grade_decided(&text, &assuming)), Some(7), "{text}");
+    }
+}
+
+#[test]
+fn the_same_task_replays_the_moves_from_the_new_start() {
+    let solved = finish_quiz();
+    let skipped = StudentTab::in_assignment(&Rc::default(), QUIZ, NUMBER);
+    skipped.answer(3);
+    for (from, to, points) in [
+        ("S3:F3 1\n", "S3:F3 12\n", "1"),
+        ("manual\n", "manual\nkill S1\n", "1"),
+        // The student's messages have other names after these.
+        ("manual\n", "wait 20ms\nmanual\n", "1"),
+        ("manual\n", "manual\ntimeout S2\ndrop S2 S3\n", "1"),
+        // S3 no longer votes for S2.
+        ("S3:F3 1\n", "S3:F3 133\n", "0"),
+    ] {
+        let text = edit(from, to);
+        let decisions = decide(&skipped.grade(&text), "same", &[]);
+        let marks = [&solved, &skipped].map(|tab| tab.grade_decided(&text, &decisions));
+        assert_eq!(marks.each_ref().map(|class| read_cell(class, "Step 4: task")), [points, "0"], "{to}");
+        assert_eq!(read_cell(&marks[0], "Notes").contains("does not reach the goal"), points == "0", "{to}");
+    }
+}
+
+#[test]
+fn replayed_moves_keep_their_pauses_and_the_students_own_way_through_earlier_tasks() {
+    let write = |start: &str, first: &str| {
+        format!(
+            "# Quiz\nformat: 3\nminutes: 1\n\nElect.\n\n```start\nS1:F1 / S2:F1 / S3:F1\n{start}\n```\n\
+             tools: timeout\ngoal: Led :: leaders = 1\n```solution\ntimeout {first}\nwait 50ms\n```\n\n---\n\n\
+             Write.\n\ntools: propose\ngoal: Stored :: value(S3, x) = 1\n\
+             ```solution\npropose {first} x=1\nwait 200ms\n```\n"
+        )
+    };
+    for (own, start) in [("S1", "wait 70ms\nkill S2"), ("S2", "seed 9\nwait 10ms")] {
+        let tab = StudentTab::at(&Rc::default(), "/");
+        tab.open_lesson(&write("wait 10ms", "S1"), 0);
+        (0..2).for_each(|step| tab.store_solution(&write("wait 10ms", own), step));
+        assert_eq!(export(&tab.grade(&write(start, "S1"))), Some(2), "{start}");
+    }
+}
+
+#[test]
+fn the_same_task_repeats_an_edited_experiment_with_the_students_slider() {
+    let text = "# Lab\nformat: 3\nminutes: 1\n\nMove the servers closer.\n\n\
+                ```measure\ncommit\nfsync=0\ntrials=5\nvary=latency=5\nslider=latency={1..50}\nat=50\n```\n\
+                goal: It is fast :: measured p99(2) < 50\npoints: 3\n```solution\nat=10\n```\n";
+    let tab = StudentTab::in_assignment(&Rc::default(), text, 0);
+    let trial = tab.lesson().lesson.opening(0).unwrap().recording();
+    lesson_progress_store::update_lesson(&tab.0, |open| {
+        open.progress.reached.push((0, 0));
+        open.progress.works.push(SubmittedSolution::from_slider(0, vec![0], 10, trial));
+    });
+    let edited = text.replace("trials=5", "trials=6");
+    assert_eq!(export(&tab.grade(&edited)), None);
+    let assuming = Decisions { assumes_same: true, ..Decisions::default() };
+    assert_eq!(export(&tab.grade_decided(&edited, &assuming)), Some(3));
+}
+
+#[test]
+fn a_key_that_the_simulation_refutes_gives_no_mark() {
+    let class = finish_quiz().grade(&edit("- S3 :: canWin(S3)", "- [x] S3 :: canWin(S3)"));
+    assert_eq!(export(&class), None);
+    assert!(class.warnings().concat().contains("its condition does not hold"));
 }
 
 #[test]
 fn the_teacher_pairs_two_rewritten_questions() {
     let tab = finish_quiz();
-    let text = edit("may fail", "can crash").replace("compare first", "look at");
+    let text = edit("How many servers may fail?", "Count the crashes that it survives.")
+        .replace("What does a voter compare first?", "Which fact decides an election?");
     let assuming = Decisions { assumes_same: true, ..Decisions::default() };
     let edits = open_edits(&tab.grade_decided(&text, &assuming));
     assert_eq!(edits.iter().map(|it| it.before.len()).collect::<Vec<_>>(), [2, 2]);
@@ -207,6 +316,56 @@ fn a_student_who_comes_back_to_a_new_question_is_no_longer_excused() {
     }
     tab.open_returned(&text, &decisions);
     assert_eq!(tab.lesson().returned.as_ref().unwrap().items[NUMBER].result, ItemResult::Outdated);
+}
+
+#[test]
+fn a_student_who_comes_back_to_other_steps_stays_excused() {
+    let tab = finish_quiz();
+    let text = nine_servers().replace("win an election?", "win this election?");
+    let mut decisions = decide(&tab.grade(&text), "same", &[]);
+    decisions.lines[1] = decide(&tab.grade(&text), "new", &[]).lines.remove(1);
+    let first = tab.file().to_file();
+
+    tab.open_assignment(&text, SEVERAL);
+    tab.go_to(LAST);
+    // A further edit keeps the record of what was seen, and so does a file that is loaded elsewhere.
+    let text = text.replace("Back to three.", "Back to *three*.");
+    tab.open_assignment(&text, CHOICE);
+    let other = StudentTab::at(&Rc::default(), "/");
+    student_profiles::merge_file(&other.0, tab.file());
+    for tab in [&tab, &other] {
+        assert_eq!(export(&grade_files(&text, &[&first, &tab.file().to_file()], &decisions)), Some(5));
+        tab.open_returned(&text, &decisions);
+        assert_eq!(tab.lesson().returned.as_ref().unwrap().score(), (5, 5));
+    }
+
+    // Release 0.7 did not record the steps.
+    let mut older = tab.file().to_json().parse::<serde_json::Value>().unwrap();
+    for lesson in older["lessons"].as_array_mut().unwrap() {
+        lesson.as_object_mut().unwrap().remove("seen");
+    }
+    assert_eq!(export(&grade_files(&text, &[&older.to_string()], &decisions)), Some(4));
+}
+
+#[test]
+fn a_new_question_is_seen_if_the_quiz_opens_at_its_step() {
+    let (tab, text) = (finish_quiz(), nine_servers());
+    let decisions = decide(&tab.grade(&text), "new", &[]);
+    tab.go_to(NUMBER);
+    tab.open_assignment(&text, NUMBER);
+    assert_eq!(export(&tab.grade_decided(&text, &decisions)), Some(4));
+
+    tab.open_assignment(&text.replace("Back to three.", "Three again."), LAST);
+    assert_eq!(export(&tab.grade_decided(&text, &decisions)), Some(4));
+}
+
+#[test]
+fn a_student_who_begins_after_the_edit_is_not_excused() {
+    let text = nine_servers();
+    let decisions = decide(&finish_quiz().grade(&text), "new", &[]);
+    let tab = StudentTab::in_assignment(&Rc::default(), &text, SEVERAL);
+    tab.answer(0b011);
+    assert_eq!(export(&tab.grade_decided(&text, &decisions)), Some(2));
 }
 
 #[test]

@@ -1,9 +1,11 @@
 //! A remote control demonstrates a lesson's tasks.
 
-use super::{CHOICE, Decisions, QUIZ, StudentTab, TASK};
+use super::{CHOICE, Decisions, NUMBER, QUIZ, StudentTab, TASK};
 use crate::screens::learn::playing::attempt_tracking;
 use crate::screens::learn::playing::step_navigation::{move_as_presenter, reopen_returned_question};
+use crate::screens::learn::state::lesson_progress_store;
 use crate::state::page_state::PageStateChange;
+use crate::state::store::namespaced_storage::MemoryStorage;
 use std::rc::Rc;
 
 fn press(tab: &StudentTab, forward: bool) -> bool {
@@ -73,4 +75,41 @@ fn a_returned_quiz_is_presented_without_its_key_until_the_next_press() {
     tab.go_to(CHOICE);
     present(false);
     assert!(has_key());
+}
+
+#[test]
+fn what_is_done_in_a_presentation_is_stored_neither_then_nor_afterwards() {
+    let storage = Rc::<MemoryStorage>::default();
+    let tab = StudentTab::at(&storage, "/");
+    tab.open_lesson(QUIZ, 0);
+    tab.0.dispatch(PageStateChange::Present(true));
+    let before = storage.items.borrow().clone();
+    tab.go_to(CHOICE);
+    tab.answer(0);
+    assert_eq!(tab.shown_answer(), Some(0));
+    tab.go_to(TASK);
+    tab.solve(0);
+    assert!(tab.lesson().is_solved());
+    assert_eq!(*storage.items.borrow(), before);
+
+    // The screen begins an outdated step again.
+    tab.0.dispatch(PageStateChange::Present(false));
+    lesson_progress_store::follow_layout(&tab.0);
+    assert!(tab.lesson().step_state.is_outdated);
+    tab.open_lesson(QUIZ, TASK);
+    attempt_tracking::check_new_events(&tab.0);
+    tab.go_to(CHOICE);
+    tab.answer(1);
+    assert_eq!((tab.handed_in(), &tab.file().record.lessons[0].reached), (vec![(CHOICE, 1)], &vec![]));
+}
+
+#[test]
+fn a_presented_assignment_takes_no_answer() {
+    let tab = StudentTab::in_assignment(&Rc::default(), QUIZ, NUMBER);
+    tab.0.dispatch(PageStateChange::Present(true));
+    tab.answer(3);
+    assert_eq!((tab.shown_answer(), tab.handed_in()), (None, vec![]));
+    tab.0.dispatch(PageStateChange::Present(false));
+    tab.answer(2);
+    assert_eq!(tab.handed_in(), [(NUMBER, 2)]);
 }

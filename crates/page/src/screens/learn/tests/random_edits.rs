@@ -209,14 +209,14 @@ impl History {
             u32::from(id != TASK_ID && left.len() == count && left.iter().all(|it| item.key.contains(it)))
         };
         let mut given = self.given.iter().filter(|(form, _)| form.0 == id);
-        if id == TASK_ID && given.any(|(form, _)| form.3 == today.3 && form.4[0].0 == item.winner()) {
+        if id == TASK_ID && given.any(|(form, _)| form.4[0].0 == item.winner()) {
             return Some(1);
         }
         if let Some(answer) = self.given.get(&today) {
             return Some(mark(answer));
         }
 
-        // The file has its texts in the order in which they were last used, and may drop one without work.
+        // The file has its texts in the order in which they were last used.
         let place = |text: usize| {
             file.record.lessons.iter().position(|it| file.shown(&it.lesson) == Some(&self.texts[text].1))
         };

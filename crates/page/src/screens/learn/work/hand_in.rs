@@ -1,13 +1,14 @@
 //! The controls that save, load, hand in and remove a student's work, and change the student.
 
+use super::outdated_passes::draw_outdated_passes;
 use super::student_profiles;
 use crate::browser::files;
 use crate::browser::hooks::clone;
 use crate::browser::host::spawn_local;
 use crate::browser::scrolling::ScrollIntoView;
 use crate::screens::learn::playing::scripted_run_playback;
-use crate::screens::learn::state::lesson_progress_store;
 use crate::screens::learn::state::open_lesson_state::{OpenLessonState, is_address};
+use crate::screens::learn::state::{course_index, lesson_progress_store};
 use crate::state::hooks::{use_page, use_store};
 use crate::state::learner_code::LearnerCodeStore;
 use crate::state::page_handle::PageHandle;
@@ -16,7 +17,10 @@ use crate::state::setup::screen_route::{EditorContent, LessonLink, ScreenRoute};
 use crate::widgets::button::page_button;
 use crate::widgets::fields::submitted_value;
 use crate::widgets::localized_html::IntoHtml;
+use wavetank_base::collections::sort;
 use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_guest::{CourseStage, LANGUAGES};
+use wavetank_learn::learn::lesson::unversioned;
 use wavetank_learn::learn::progress::RECORD_MAX;
 use wavetank_learn::learn::stored_progress::{STUDENT_MAX, StoredProgress};
 use yew::prelude::*;
@@ -28,8 +32,11 @@ const ASSIGNMENT_NAME_MAX: usize = 40;
 
 /// Saves the student's work in this course as a file, and returns its name.
 fn download(page: &PageHandle) -> Option<String> {
-    let suffix = name_assignment(page).map(|name| format!("-{name}"));
-    download_as(page, &student_profiles::export(page), &suffix.unwrap_or_default())
+    download_as(page, &student_profiles::export(page), &name_suffix(page))
+}
+
+fn name_suffix(page: &PageHandle) -> String {
+    name_assignment(page).map(|name| format!("-{name}")).unwrap_or_default()
 }
 
 /// Names the lesson or the code on the screen. An address is preferred, since weekly quizzes may share a title.
@@ -55,16 +62,40 @@ fn download_as(page: &PageHandle, saved: &StoredProgress, suffix: &str) -> Optio
     Some(name)
 }
 
-fn hand_in_as(page: &PageHandle, name: String) {
+pub fn hand_in_as(page: &PageHandle, name: String) {
     let has_unsaved =
         lesson_progress_store::lesson(page).as_ref().is_some_and(OpenLessonState::has_unsaved_answer);
     if has_unsaved && !scripted_run_playback::submit_draft(page) {
         return;
     }
     student_profiles::set_name(page, name);
-    if let Some(file) = download(page) {
+
+    // The file records its hand-in too, for a student who loads it elsewhere.
+    let mut saved = student_profiles::export(page);
+    let lessons = list_handed_in(page, &saved);
+    lessons.iter().for_each(|lesson| saved.hand_in(lesson));
+    if let Some(file) = download_as(page, &saved, &name_suffix(page)) {
+        let handed_in = saved.take_lessons(&|name| lessons.contains(&unversioned(name).into()));
+        lesson_progress_store::get(page).update(|store| store.merge(handed_in));
         page.run_store().notify(NoticeKind::Note, say!("hand-in-saved", file));
     }
+}
+
+/// Lists the lessons that a hand-in is for, among those that the teacher may yet return. Every file has the whole
+/// course's work, but the teacher grades each assignment with the file that was uploaded for it.
+fn list_handed_in(page: &PageHandle, saved: &StoredProgress) -> Vec<String> {
+    let mut lessons = Vec::new();
+    if let Some(open) = lesson_progress_store::lesson(page) {
+        lessons.extend((!open.is_returned).then(|| open.name().to_owned()));
+    } else if page.latest().screen == ScreenRoute::Course {
+        lessons.extend(saved.record.lessons.iter().map(|one| unversioned(&one.lesson).to_owned()));
+        sort(&mut lessons);
+        lessons.dedup();
+    }
+
+    let rows = course_index::loaded_rows(page);
+    lessons.retain(|name| is_address(name) && !rows.iter().any(|row| row.lesson == *name && row.returned));
+    lessons
 }
 
 fn merge(page: &PageHandle, file: StoredProgress) {
@@ -269,6 +300,11 @@ pub fn StudentWorkControls() -> Html {
             _ = student_profiles::switch(page, student)
         })
     });
+    let editor_button = || {
+        page_button(&page, "open-to-test", say!("write-open-to-test"), "", |page| {
+            page.show(ScreenRoute::Write(EditorContent::Own))
+        })
+    };
     let ask_removal = clone!([removing], move |page: &PageHandle| removing.set(Some(page.student)));
     html! {
         <div class="learn-record">
@@ -286,6 +322,7 @@ pub fn StudentWorkControls() -> Html {
             </p>
             if *removing == Some(page.student) { { draw_removal(&page, Callback::from(removing.setter()).reform(|_| None)) } }
             { question.unwrap_or_default() }
+            { for LANGUAGES.map(|language| draw_outdated_passes(&page, language, &CourseStage::ALL, |_| editor_button())) }
             <HandInForm />
         </div>
     }

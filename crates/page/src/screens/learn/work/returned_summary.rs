@@ -4,6 +4,7 @@ use crate::screens::learn::state::returned_work::{ItemResult, ReturnedItem, Retu
 use crate::screens::learn::text::prose::to_plain_text;
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::say;
+use wavetank_learn::learn::hand_in::HandInState;
 use wavetank_learn::learn::lesson::Lesson;
 use yew::prelude::*;
 
@@ -21,12 +22,19 @@ impl ReturnedWork {
     pub fn draw_summary(&self, lesson: &Lesson, go_to: &Callback<usize>) -> Html {
         let (points, most) = self.score();
         let count = self.items.iter().filter(|item| item.result == ItemResult::Uncertain).count();
-        let has_work = self.items.iter().any(|item| item.result != ItemResult::Blank);
+        let has_work = self.hand_in != HandInState::Unknown
+            || self.items.iter().any(|item| item.result != ItemResult::Blank);
+        let source = match self.hand_in {
+            HandInState::Unknown => has_work.then(|| say!("returned-not-handed-in")),
+            HandInState::Current => None,
+            HandInState::Changed => Some(say!("returned-changed")),
+        };
         html! {
             <div class="quiz-score returned">
                 if has_work { <h3 class={classes!((points == most).then_some("is-right"))}>{ say!("returned-score", points, most).into_html() }</h3> }
                 <p class="par">
                     { if has_work { say!("returned-about") } else { say!("returned-no-work") }.into_html() }
+                    if let Some(source) = source { { " " }{ source.into_html() } }
                     if count > 0 { { " " }{ say!("returned-open", count).into_html() } }
                 </p>
                 <ul class="plain">{ for self.items.iter().map(|item| item.draw_link(lesson, go_to)) }</ul>
