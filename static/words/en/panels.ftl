@@ -58,6 +58,7 @@ panel-preset = { $name ->
     [etcd] etcd 3.5
     [etcd-3-4] etcd 3.4
     [hashicorp] hashicorp/raft 1.7
+    [vault] Vault or Consul
     [raft-rs] raft-rs 0.7
     [ovsdb] OVSDB 3.1
     [nats] NATS 2.15
@@ -74,6 +75,7 @@ panel-preset-hint = { $name ->
     [etcd] The timings and extensions of etcd 3.5. In etcd, but not here, a slow disk can delay the leader's heartbeats and a paused server doesn't time out
     [etcd-3-4] The timings and extensions of etcd 3.4, where PreVote is off. In etcd, but not here, a slow disk can delay the leader's heartbeats and a paused server doesn't time out
     [hashicorp] The timings and extensions of hashicorp/raft 1.7. In that library, but not here, a leader steps down after only 0.5 s without a majority
+    [vault] The default timings of Vault and Consul, which use hashicorp/raft. In those products, but not here, a leader steps down after only 2.5 s without a majority
     [raft-rs] The defaults of raft-rs 0.7, with ticks of 100 ms. Real programs choose their own tick length, and TiKV also turns on PreVote and CheckQuorum
     [ovsdb] The timings and extensions of OVSDB 3.1, where servers usually deny votes silently. In OVSDB, but not here, a server does reply if it has voted for another candidate
     [nats] The timings and extensions of NATS 2.15. In NATS, but not here, a vote from a server with an empty log counts only if all servers vote, even in later elections
@@ -83,6 +85,18 @@ panel-preset-hint = { $name ->
     [little_raft] The timings that little_raft uses in its own tests. In little_raft 0.2, but not here, a server forgets its term and its vote when it crashes
    *[everything] Most extensions from the dissertation
 }
+panel-preset-model = The { $name } preset is only a model. In the real system, { $system ->
+    [etcd] a slow disk on the leader delays every write and can cause elections by delaying heartbeats. A follower forwards writes instead of redirecting the client, and a paused server does not time out. A server restarts its election timer when it adopts a higher term, even if it denies its vote
+    [hashicorp] a follower checks for silence only periodically, so a failover takes longer. A leader keeps sending heartbeats while its disk stalls, and it steps down after 500 ms without a majority
+    [vault] a follower checks for silence only periodically, so a failover takes longer. A leader keeps sending heartbeats while its disk stalls, and it steps down after 2.5 s without a majority
+    [raft-rs] the program chooses the length of a tick, which is 100 ms here. A server restarts its election timer when it adopts a higher term, even if it denies its vote
+    [ovsdb] a server that has voted for another candidate says so, instead of staying silent
+    [nats] the vote of a server with an empty log counts only if all servers vote, whatever the candidate's log
+    [libraft] a single voter becomes the leader without an election, and since version 0.17 new leaders append a no-op
+    [pysyncobj] a leader steps down after 30 s without a majority, and a follower deletes everything after prevLogIndex
+    [openraft] a term can have several leaders, a follower is sent one message at a time, and a candidate tries again after only 150–300 ms
+   *[little_raft] a server forgets its term and vote in a crash
+}.
 panel-group = { $name ->
     [membership] Members
     [elections] Elections

@@ -52,6 +52,7 @@ panel-preset = { $name ->
     [etcd] etcd 3.5
     [etcd-3-4] etcd 3.4
     [hashicorp] hashicorp/raft 1.7
+    [vault] Vault 或 Consul
     [raft-rs] raft-rs 0.7
     [ovsdb] OVSDB 3.1
     [nats] NATS 2.15
@@ -68,6 +69,7 @@ panel-preset-hint = { $name ->
     [etcd] 计时和扩展与 etcd 3.5 相同。未模拟的是：磁盘过慢会推迟领导者的心跳，暂停的服务器不会超时
     [etcd-3-4] 计时和扩展与 etcd 3.4 相同，预投票关闭。未模拟的是：磁盘过慢会推迟领导者的心跳，暂停的服务器不会超时
     [hashicorp] 计时和扩展与 hashicorp/raft 1.7 相同。未模拟的是：领导者失去多数派 0.5 秒后就会退位
+    [vault] 计时与使用 hashicorp/raft 的 Vault 和 Consul 的默认值相同。未模拟的是：领导者失去多数派 2.5 秒后就会退位
     [raft-rs] raft-rs 0.7 的默认设置，每个 tick 为 100 ms。程序自行选择 tick 的长度，TiKV 还启用了预投票和 CheckQuorum
     [ovsdb] 计时和扩展与 OVSDB 3.1 相同，服务器拒绝投票时通常不回复。未模拟的是：已投票给其他候选人的服务器会回复拒绝
     [nats] 计时和扩展与 NATS 2.15 相同。未模拟的是：即使在之后的选举中，日志为空的服务器的选票也只在所有服务器都投票时才算数
@@ -77,6 +79,18 @@ panel-preset-hint = { $name ->
     [little_raft] 计时取自 little_raft 自己的测试。未模拟的是：little_raft 0.2 会在崩溃时忘记任期和投票
    *[everything] 博士论文中的大多数扩展
 }
+panel-preset-model = 预设 { $name } 只是一个模型。在真实系统中，{ $system ->
+    [etcd] 领导者的磁盘过慢会拖慢每次写入，还可能推迟心跳并引发选举。跟随者会转发写入而不是重定向客户端，而被暂停的服务器不会超时。服务器采用更高的任期时会重启选举计时器，即使它拒绝投票
+    [hashicorp] 跟随者只是定期检查是否失联，因此故障转移更慢。领导者在磁盘停滞时仍发送心跳，并在失去多数派 500 ms 后退位
+    [vault] 跟随者只是定期检查是否失联，因此故障转移更慢。领导者在磁盘停滞时仍发送心跳，并在失去多数派 2.5 s 后退位
+    [raft-rs] tick 的长度由程序决定，这里取 100 ms。服务器采用更高的任期时会重启选举计时器，即使它拒绝投票
+    [ovsdb] 已投票给其他候选人的服务器会明确回复，而不是保持沉默
+    [nats] 无论候选人的日志如何，日志为空的服务器的选票只有在所有服务器都投票时才算数
+    [libraft] 唯一的投票成员无需选举即可成为领导者，并且从 0.17 版起新领导者会追加空操作
+    [pysyncobj] 领导者在失去多数派 30 s 后退位，跟随者会删除 prevLogIndex 之后的所有条目
+    [openraft] 一个任期可以有多个领导者，每次只向跟随者发送一条消息，并且候选人只等 150–300 ms 就会重试
+   *[little_raft] 服务器崩溃时会忘记任期和投票
+}。
 panel-group = { $name ->
     [membership] 成员
     [elections] 选举

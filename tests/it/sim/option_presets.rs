@@ -1,10 +1,10 @@
 //! The presets of the options, and the table by which options are set by name.
 
 use wavetank::raft::TimerRange;
-use wavetank::sim::options::presets::{PRESETS, preset};
+use wavetank::sim::options::presets::{PRESETS, describe_model, preset};
 use wavetank::sim::options::{OptionFieldAccessor, rows, short};
 use wavetank::sim::{Action, ScheduledFaultKind, Setup, SimOptions};
-use wavetank::timeline::Run;
+use wavetank::timeline::{Recording, Run};
 
 #[test]
 fn every_preset_can_be_had_and_draws_no_warning_but_one() {
@@ -23,6 +23,40 @@ fn etcd_3_4_differs_from_3_5_only_in_pre_vote() {
     let [old, new] = ["etcd-3-4", "etcd"].map(|name| preset(name, &SimOptions::default()).unwrap());
     assert!(new.pre_vote);
     assert_eq!(old, SimOptions { pre_vote: false, ..new });
+}
+
+#[test]
+fn vault_and_consul_wait_five_times_as_long_as_their_library() {
+    let library = preset("hashicorp", &SimOptions::default()).unwrap();
+    let election = TimerRange { min_us: 5_000_000, max_us: 10_000_000 };
+    for name in ["vault", "consul"] {
+        assert_eq!(preset(name, &SimOptions::default()), Some(SimOptions { election, ..library.clone() }));
+        assert!(describe_model(name).unwrap().to_string().contains("steps down after 2.5 s"), "{name}");
+    }
+}
+
+#[test]
+fn an_openraft_follower_waits_for_the_lease_and_then_for_its_timeout() {
+    let options = preset("openraft", &SimOptions::default()).unwrap();
+    assert_eq!(options.election, TimerRange { min_us: 450_000, max_us: 600_000 });
+}
+
+/// Release 0.7.0 saved this run under `--preset vault`, when that preset had the library's timings.
+#[test]
+fn a_recording_keeps_the_options_that_its_preset_had() {
+    let saved = r#"{"format":1,"semantics":2,"start":"empty","setup":{"servers":3,"seed":"1","options":{
+        "election":{"minUs":1000000,"maxUs":2000000},"heartbeatUs":100000,
+        "link":{"latency":{"minUs":10000,"maxUs":15000},"shape":"uniform","lossPpm":0,"duplicatePpm":0},
+        "fsync":{"minUs":500,"maxUs":1500},"noop":true,"backtracking":"stepByOne","maxEntries":64,
+        "clientTimeoutUs":600000,"clientAttempts":10,"workloadEveryUs":0,"window":128,"writeBeforeSend":true,
+        "preVote":true,"checkQuorum":true,"stickiness":true,"reads":"readIndex","bootstrap":"configuration"},
+        "rulesOff":[]},"actions":[
+        {"when":{"atUs":6000000,"k":0},"action":{"submit":{"op":{"put":{"key":"x","value":"1"}}}}},
+        {"when":{"atUs":12000000,"k":0},"action":{"crash":{"server":"S3"}}},
+        {"when":{"atUs":18000000,"k":0},"action":{"submit":{"op":{"put":{"key":"x","value":"2"}}}}}],
+        "end":{"atUs":24000000,"k":0}}"#;
+    let run = Run::replay(&Recording::from_json(saved).unwrap()).unwrap();
+    assert_eq!(run.digest().to_string(), "f5fad4109ad0c448");
 }
 
 #[test]

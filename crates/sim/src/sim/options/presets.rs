@@ -6,7 +6,7 @@ use crate::raft::{Backtracking, ReadMode, TimerRange};
 use crate::sim::initial_disk::Bootstrap;
 
 /// The names of the presets, as in `?preset=`.
-pub const PRESETS: [&str; 14] = [
+pub const PRESETS: [&str; 15] = [
     "paper",
     "raftscope",
     "figure2",
@@ -14,6 +14,7 @@ pub const PRESETS: [&str; 14] = [
     "etcd",
     "etcd-3-4",
     "hashicorp",
+    "vault",
     "raft-rs",
     "ovsdb",
     "nats",
@@ -23,12 +24,10 @@ pub const PRESETS: [&str; 14] = [
     "little_raft",
 ];
 
-/// Products that are built on hashicorp/raft, and so are other names for its preset.
-pub const HASHICORP_PRODUCTS: [&str; 2] = ["vault", "consul"];
-
 /// Returns every name that [`preset`] takes.
 pub fn list_names() -> impl Iterator<Item = &'static str> {
-    PRESETS.into_iter().chain(HASHICORP_PRODUCTS)
+    // Consul has the same options as Vault, so the page lists the two as one.
+    PRESETS.into_iter().chain(["consul"])
 }
 
 /// Whether a preset imitates a real system.
@@ -40,11 +39,12 @@ pub fn is_system(name: &str) -> bool {
 /// Says where a preset differs from the system whose name it has. `docs/systems.md` has the sources.
 #[must_use]
 pub fn describe_model(name: &str) -> Option<LocalizedText> {
-    if HASHICORP_PRODUCTS.contains(&name) {
-        let first = say!("measure-model", name, system = "hashicorp");
-        return Some(say!("measure-sentences", first, second = say!("measure-product", name)));
-    }
-    is_system(name).then(|| say!("measure-model", name, system = name.trim_end_matches("-3-4")))
+    let system = match name {
+        "etcd-3-4" => "etcd",
+        "consul" => "vault",
+        _ => name,
+    };
+    is_system(name).then(|| say!("panel-preset-model", name, system))
 }
 
 /// Returns a preset's options. Presets that only switch protocol extensions keep the timings and the network
@@ -87,7 +87,6 @@ fn system_options(system: &str, common: SimOptions) -> Option<SimOptions> {
             SimOptions { election: ms(1000, 1900), window: 512, bootstrap: Bootstrap::Members, ..common }
         }
         "etcd-3-4" => SimOptions { pre_vote: false, ..system_options("etcd", common)? },
-        _ if HASHICORP_PRODUCTS.contains(&system) => system_options("hashicorp", common)?,
         "hashicorp" => SimOptions {
             write_before_send: true,
             backtracking: Backtracking::StepByOne,
@@ -95,6 +94,11 @@ fn system_options(system: &str, common: SimOptions) -> Option<SimOptions> {
             bootstrap: Bootstrap::Configuration,
             ..common
         },
+        // Both multiply the library's timeouts by 5, but not the 100 ms within which an idle leader sends
+        // an empty AppendEntries.
+        "vault" | "consul" => {
+            SimOptions { election: ms(5000, 10_000), ..system_options("hashicorp", common)? }
+        }
         // raft-rs counts in ticks, taken here as 100 ms.
         "raft-rs" => SimOptions {
             election: ms(2000, 3900),
@@ -137,8 +141,10 @@ fn system_options(system: &str, common: SimOptions) -> Option<SimOptions> {
             ..plain
         },
         "openraft" => SimOptions {
-            election: ms(150, 300),
-            heartbeat_us: 50_000,
+            // A follower's timeout of 150 to 300 ms begins only when the leader's lease of 300 ms has ended.
+            election: ms(450, 600),
+            // A heartbeat is due after 50 ms, but waits for the next tick.
+            heartbeat_us: 75_000,
             max_entries: 300,
             window: 300,
             check_quorum: false,
