@@ -45,6 +45,9 @@ pub(super) struct ExportedMessageReceipt {
 
 /// Writes server transitions in the format of one specification.
 pub(super) trait SpecTransitionWriter {
+    /// Whether the format lists a server's whole log after each change. Only then is it worth copying.
+    const LISTS_LOGS: bool = false;
+
     /// Called before the first event.
     fn begin(&mut self, recording: &Recording, world: &World) -> io::Result<()>;
 
@@ -126,8 +129,10 @@ impl<S: SpecTransitionWriter> DurableTransitionExporter<S> {
 
     /// Emits the waiting transitions up to `event`, because a message created by that event is being sent.
     fn emit_early(&mut self, server: ServerId, event: EventId) -> io::Result<()> {
-        for waiting in self.servers[server.slot()].waiting.iter_mut().filter(|waiting| waiting.event <= event)
-        {
+        let all = &mut self.servers[server.slot()].waiting;
+        // Behind a stalled disk, the transitions that were written already pile up at the front.
+        let written = all.partition_point(|waiting| waiting.transition.is_none());
+        for waiting in all.range_mut(written..).take_while(|waiting| waiting.event <= event) {
             waiting.transition.take().map_or(Ok(()), |deed| self.writer.write_transition(&deed))?;
         }
         Ok(())
@@ -199,7 +204,7 @@ impl<S: SpecTransitionWriter> ReplayListener for DurableTransitionExporter<S> {
         });
         let left: Vec<Message> = left.collect();
         let at_once = !left.is_empty();
-        let held = server.waiting.iter().filter(|waiting| waiting.cause == event.id);
+        let held = &server.waiting[server.waiting.partition_point(|waiting| waiting.cause < event.id)..];
 
         let deed = ExportedTransition {
             event: event.id,
@@ -208,12 +213,12 @@ impl<S: SpecTransitionWriter> ReplayListener for DurableTransitionExporter<S> {
             after,
             restarted: !before.up,
             received: received_message(server, &before_progress, world, event),
-            created: left.into_iter().chain(held.map(|waiting| waiting.message.clone())).collect(),
+            created: left.into_iter().chain(held.iter().map(|waiting| waiting.message.clone())).collect(),
             appended: appended_entries(server, &before, &after),
             log: event
                 .change
                 .as_ref()
-                .and_then(|change| change.log_from)
+                .filter(|change| S::LISTS_LOGS && change.log_from.is_some())
                 .map(|_| server.node.log().iter().map(|entry| entry.term).collect()),
         };
         if deed.is_no_op(&before) {

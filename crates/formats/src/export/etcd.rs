@@ -41,6 +41,7 @@ pub fn etcd<W: Write>(out: W) -> impl ReplayListener {
         last: (0, 0),
         servers: Vec::new(),
         index_overrides: BTreeMap::new(),
+        last_pruned: EventId(0),
         ignored_requests: BTreeSet::new(),
     })
 }
@@ -55,6 +56,8 @@ struct EtcdTraceWriter<W> {
     /// The values that etcd would have sent instead of ours: the commitIndex of an AppendEntries, or the
     /// index in its reply. Keyed by the creating event, the receiver and prevLogIndex.
     index_overrides: BTreeMap<(EventId, ServerId, Index), Index>,
+    /// The event at which old overrides were last dropped.
+    last_pruned: EventId,
     /// The events in which our server refused a vote request that etcd would have ignored.
     ignored_requests: BTreeSet<EventId>,
 }
@@ -381,7 +384,9 @@ impl<W: Write> EtcdTraceWriter<W> {
     /// Bounds memory by dropping the overrides of messages that are too old to arrive.
     fn prune_overrides(&mut self, event: EventId) {
         const KEPT: u64 = 50_000;
-        if self.index_overrides.len() > 20_000 {
+        // Pruning visits every override, so it has to be rare.
+        if event.0 >= self.last_pruned.0 + KEPT && self.index_overrides.len() > 20_000 {
+            self.last_pruned = event;
             self.index_overrides.retain(|(cause, ..), _| cause.0 + KEPT > event.0);
         }
     }

@@ -29,6 +29,9 @@ const VARIABLES: [&str; 9] = [
     "matchIndex",
 ];
 
+/// How many of [`VARIABLES`] every server has. The rest belong to candidates and leaders.
+const COMMON_VARIABLES: usize = 5;
+
 /// The JSON notation for TLA+ values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TlaJsonNotation {
@@ -94,13 +97,21 @@ impl<W: Write> ItfExporter<W> {
             let summary = server.summary();
             match self.servers.get_mut(server.node.id().slot()) {
                 None => self.servers.push((summary, values(server, world))),
-                Some(known) if known.0 != summary || summary.role != RoleName::Follower => {
+                Some(known) if known.0 != summary => {
                     let now = values(server, world);
                     if now == known.1 {
                         known.0 = summary;
                         continue;
                     }
                     *known = (summary, now);
+                }
+                // Votes and progress change without the summary. The log doesn't, and may be long.
+                Some((_, known)) if summary.role != RoleName::Follower => {
+                    let now = role_values(server, world);
+                    if known[COMMON_VARIABLES..] == now {
+                        continue;
+                    }
+                    known[COMMON_VARIABLES..].clone_from_slice(&now);
                 }
                 Some(_) => continue,
             }
@@ -156,6 +167,24 @@ fn values(server: &Server, world: &World) -> [Value; 9] {
         // The specification has no PreVote, so a pre-candidate counts as a follower.
         RoleName::Follower | RoleName::PreCandidate => "Follower",
     };
+    let [responded, granted, next, matched] = role_values(server, world);
+
+    [
+        number(node.term().0),
+        role.into(),
+        node.voted_for().map_or("Nil".into(), |id| id.to_string()).into(),
+        node.log().iter().map(entry).collect::<Vec<_>>().into(),
+        number(node.commit().0),
+        responded,
+        granted,
+        next,
+        matched,
+    ]
+}
+
+/// Returns the variables of a candidate and of a leader.
+fn role_values(server: &Server, world: &World) -> [Value; 4] {
+    let node = &server.node;
     let (responded, granted) = match node.role() {
         Role::Candidate { granted, refused, .. } => (granted.or(*refused), *granted),
         _ => (ServerSet::default(), ServerSet::default()),
@@ -167,11 +196,6 @@ fn values(server: &Server, world: &World) -> [Value; 9] {
     let progress = |id| node.progress(id).filter(|_| node.is_leader());
 
     [
-        number(node.term().0),
-        role.into(),
-        node.voted_for().map_or("Nil".into(), |id| id.to_string()).into(),
-        node.log().iter().map(entry).collect::<Vec<_>>().into(),
-        number(node.commit().0),
         set(responded),
         set(granted),
         of_all(&|id| progress(id).map_or(1, |far| far.next.0)),

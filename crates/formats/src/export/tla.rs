@@ -148,6 +148,8 @@ fn tla_boolean(flag: bool) -> &'static str {
 }
 
 impl<W: Write> SpecTransitionWriter for TlaModuleWriter<W> {
+    const LISTS_LOGS: bool = true;
+
     fn begin(&mut self, _: &Recording, world: &World) -> io::Result<()> {
         self.servers = world.servers().iter().map(crate::sim::Server::summary).collect();
         let servers: Vec<String> = world.ids().map(|id| format!("\"{id}\"")).collect();

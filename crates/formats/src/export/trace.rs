@@ -174,8 +174,11 @@ impl<W: Write> TraceExporter<W> {
 /// Returns the first index at which a server's log may have changed. An action such as a crash or a restart
 /// may truncate it anywhere.
 fn log_changed_from(event: &Event, own: bool, changed: bool) -> Option<Index> {
-    let by_hand = matches!(event.what, EventKind::Acted { .. });
-    match event.change.as_ref().filter(|_| own && !by_hand) {
+    let may_truncate = match &event.what {
+        EventKind::Acted { action, .. } => !matches!(action, Action::Propose { .. }),
+        _ => false,
+    };
+    match event.change.as_ref().filter(|_| own && !may_truncate) {
         Some(change) if change.before.first_index != change.after.first_index => Some(Index(0)),
         Some(change) => change.log_from,
         None => (own || changed).then_some(Index(0)),
