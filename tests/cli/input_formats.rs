@@ -27,7 +27,6 @@ fn histories_get_their_right_verdicts() {
         ("starts-at-zero.edn", 1, "assumed to be empty at the start. If not, use --initial"),
         ("versioned.edn", 0, "order of their versions"),
         ("versioned-register.edn", 0, "2 operations"),
-        ("key-under-another-name.jsonl", 1, "ignored: ‘k’"),
         ("seconds.jsonl", 0, "read as seconds"),
         ("cas-of-three.edn", 0, "3 operations"),
         ("overlap.json", 0, "Warning: a client sends one request at a time"),
@@ -143,7 +142,7 @@ fn a_lesson_that_is_saved_again_as_utf_8_keeps_its_version() {
 #[test]
 fn a_file_in_another_encoding_is_named_and_refused_by_every_command() {
     let file = written("polish.txt", b"# \xa3\xf3d\x9f\ncity = \xa3\xf3d\x9f\n");
-    for command in ["run", "lesson check", "sheet", "check-history", "merge", "shrink"] {
+    for command in ["run", "lesson check", "sheet", "check-history", "shrink"] {
         let output = wavetank(&[command.split(' ').collect(), vec![file.as_str()]].concat());
         assert_eq!(output.code, 2, "{command}");
         assert!(

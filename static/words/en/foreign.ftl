@@ -73,7 +73,7 @@ foreign-nothing-read = No term, vote or leader was read from { $files } ({ $kind
 }
 foreign-record-too-long = A single record is larger than 256 MB. Is the file damaged?
 foreign-gzip-damaged = This gzip file is damaged. Copy it again.
-file-too-long = The file is longer than { $most } bytes. Is it the right file?
+file-too-long = The file is longer than { $most } bytes, which is the limit for this kind of file. Shorten or split it, or check that it is the right file.
 file-binary = This is binary data, not a text file. Is it the right file? If it is, save it as UTF-8.
 file-hidden = Hidden files and folders are not read.
 file-archive = This is a { $kind } archive. Unpack it first; only gzip files can be read directly.
@@ -193,13 +193,20 @@ foreign-cause = { $cause ->
     [election] got no majority in time
     [preVote] did not get a majority for its PreVote
     [quorum] cannot reach a majority
-    [term] learns about a higher term{ $has_peer ->
+    [term] learns about a higher term{ $has_term ->
+        [yes] {" "}({ $term })
+       *[no] {""}
+    }{ $has_peer ->
         [yes] {" "}from { $peer }
        *[no] {""}
     }
     [leader] learns about a new leader
     [lease] has recently heard from a leader (the lease has not expired)
     [transfer] was asked by { $peer } to take over
+    [asksVote] asks { $peer } for its vote
+    [asksPreVote] asks { $peer } for a PreVote
+    [denied] is denied a PreVote by { $peer }
+    [follows] follows { $peer }
     [lost] no longer has { $peer } as its leader
     [noVoter] is not a voter, so it doesn't start an election
     [noPeers] doesn't know any peers, so it doesn't start an election
@@ -207,10 +214,18 @@ foreign-cause = { $cause ->
         [yes] { $peer }
        *[no] a candidate
     }, since { $cause ->
-        [refusesLease] it still has a leader
+        [refusesLease] it still has a leader{ $has_leader ->
+            [yes] {" "}({ $leader })
+           *[no] {""}
+        }
+        [refusesNonVoter] the candidate is not a voter in its configuration
        *[refusesLog] its own log is more up to date
     }
 }
+foreign-own-log-end = { $cause }; its log ends at entry { $index } (term { $term })
+foreign-log-ends = { $cause }; its log ends at entry { $own_index } (term { $own_term }), and the candidate's at entry { $index } (term { $term })
+foreign-last-terms = { $cause }; its log ends in term { $own_term }, and the candidate's in term { $term }
+foreign-last-indexes = { $cause }; its log ends at entry { $own_index }, and the candidate's at entry { $index }
 foreign-but-says = { $why } { $line }.
 foreign-votes = { $server } votes for { $candidate } in term { $term }
 foreign-refuses = { $server }, in term { $term }, denies its vote to { $candidate }
@@ -325,7 +340,9 @@ foreign-page-title = Real logs
 foreign-page-title-mixed = Real logs and client histories
 foreign-page-other-files = Other files
 foreign-page-incomplete = Not all logs could be read, so the verdicts are incomplete.
-foreign-page-choose = Choose the logs of a real cluster or a history of client operations, or drop them here.
+foreign-page-choose = Choose the logs of a real cluster or a history of client operations, or drop or paste them here.
+foreign-page-pasted = pasted text
+foreign-page-not-a-log = The pasted text is not a Raft log or a history that Wavetank can read. { -manual-foreign-files } lists the supported formats.
 foreign-page-reading = Reading the files …
 foreign-page-cluster = Cluster
 foreign-page-empty = These files say nothing about elections, entries or commits.

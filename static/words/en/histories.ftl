@@ -4,6 +4,7 @@ history-in-line = line { $line }: { $why }
 history-in-operation = operation { $number }: { $why }
 history-no-operations = the file has no client operations, or only failed ones, so there is nothing to check
 history-no-time = ‘{ $field }’ is not a time; use whole microseconds, seconds with a fraction, or a date such as 2026-03-09T09:00:01.5Z
+history-key-unclear = the operations have no ‘key’, but the field { $field } may be their key. If it is, rename it to ‘key’. If all operations are on one register, remove that field or give them all the same ‘key’
 history-edn-end = the file ends in the middle of a value
 history-edn-deep = values are nested more than { $most } levels deep
 history-edn-bracket = unexpected ‘{ $bracket }’; check the brackets before it

@@ -73,7 +73,7 @@ foreign-nothing-read = 没有从 { $files }（{ $kind }）中读到任期、投�
 }
 foreign-record-too-long = 有一条记录超过 256 MB。文件是否已损坏？
 foreign-gzip-damaged = 此 gzip 文件已损坏。请重新复制。
-file-too-long = 文件超过 { $most } 字节。是否选错了文件？
+file-too-long = 文件超过了此类文件 { $most } 字节的上限。请缩短或拆分文件，或检查是否选错了文件。
 file-binary = 这是二进制数据，不是文本文件。是否选错了文件？如果没有选错，请另存为 UTF-8。
 file-hidden = 隐藏的文件和文件夹不会被读取。
 file-archive = 这是 { $kind } 压缩包。请先解压；只有 gzip 可以直接读取。
@@ -156,10 +156,17 @@ foreign-cause = { $cause ->
     [term] { $has_peer ->
         [yes] 从 { $peer }{" "}
        *[no] {""}
-    }得知了更高的任期
+    }得知了更高的任期{ $has_term ->
+        [yes] （{ $term }）
+       *[no] {""}
+    }
     [leader] 得知了新的领导者
     [lease] 刚收到过领导者的消息（租约尚未过期）
     [transfer] 应 { $peer } 的要求接任
+    [asksVote] 向 { $peer } 请求投票
+    [asksPreVote] 向 { $peer } 请求预投票
+    [denied] 的预投票请求被 { $peer } 拒绝
+    [follows] 跟随 { $peer }
     [lost] 不再以 { $peer } 为领导者
     [noVoter] 不是投票者，因此不发起选举
     [noPeers] 不知道任何其他服务器，因此不发起选举
@@ -167,10 +174,18 @@ foreign-cause = { $cause ->
         [yes] {" "}{ $peer }
        *[no] 一位候选人
     }，因为{ $cause ->
-        [refusesLease] 它仍有领导者
+        [refusesLease] 它仍有领导者{ $has_leader ->
+            [yes] （{ $leader }）
+           *[no] {""}
+        }
+        [refusesNonVoter] 在它的配置中该候选人不是投票者
        *[refusesLog] 它自己的日志更新
     }
 }
+foreign-own-log-end = { $cause }；它的日志止于条目 { $index }（任期 { $term }）
+foreign-log-ends = { $cause }；它的日志止于条目 { $own_index }（任期 { $own_term }），候选人的止于条目 { $index }（任期 { $term }）
+foreign-last-terms = { $cause }；它的日志止于任期 { $own_term }，候选人的止于任期 { $term }
+foreign-last-indexes = { $cause }；它的日志止于条目 { $own_index }，候选人的止于条目 { $index }
 foreign-but-says = { $why }{ $line }。
 foreign-votes = { $server } 在任期 { $term } 中投票给 { $candidate }
 foreign-refuses = 处于任期 { $term } 的 { $server } 拒绝投票给 { $candidate }
@@ -257,7 +272,9 @@ foreign-page-title = 真实日志
 foreign-page-title-mixed = 真实日志和客户端历史
 foreign-page-other-files = 其他文件
 foreign-page-incomplete = 有些日志无法读取，因此判定并不完整。
-foreign-page-choose = 请选择真实集群的日志或客户端操作的历史，也可以把文件拖放到这里。
+foreign-page-choose = 请选择真实集群的日志或客户端操作的历史，也可以把它们拖放或粘贴到这里。
+foreign-page-pasted = 粘贴的文本
+foreign-page-not-a-log = 粘贴的文本不是 Wavetank 能读取的 Raft 日志或历史。支持的格式见{ -manual-foreign-files }。
 foreign-page-reading = 正在读取文件…
 foreign-page-cluster = 集群
 foreign-page-empty = 这些文件没有涉及选举、条目或提交。

@@ -4,6 +4,7 @@ history-in-line = 第 { $line } 行：{ $why }
 history-in-operation = 第 { $number } 个操作：{ $why }
 history-no-operations = 文件中没有客户端操作，或只有失败的操作，因此无可检查
 history-no-time = “{ $field }”不是时间；请使用整数微秒、带小数的秒，或 2026-03-09T09:00:01.5Z 这样的日期
+history-key-unclear = 这些操作没有“key”，但字段 { $field } 可能是它们的键。如果是，请将其改名为“key”。如果所有操作都针对同一个寄存器，请删除该字段，或给它们相同的“key”
 history-edn-end = 文件在某个值的中间结束
 history-edn-deep = 值的嵌套超过 { $most } 层
 history-edn-bracket = 此处不应出现“{ $bracket }”；请检查它前面的括号

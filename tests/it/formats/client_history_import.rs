@@ -287,6 +287,37 @@ fn a_page_that_mits_tester_wrote_gets_the_testers_verdict() {
 }
 
 #[test]
+fn a_client_without_a_name_is_anonymous() {
+    let write = |client: &str| {
+        let text = format!(r#"{{{client}"op":"put","key":"x","value":"one","call":0,"ret":5}}"#);
+        lines(&read(&text).unwrap())
+    };
+    for client in [r#""client":null,"#, r#""client":" ","#] {
+        assert_eq!(write(client), write(""), "{client}");
+    }
+    let jepsen = lines(&read("{:process nil, :type :invoke, :f :write, :value 1}").unwrap());
+    assert!(jepsen[0].contains("process nil"), "{jepsen:?}");
+}
+
+#[test]
+fn a_field_that_may_be_the_key_is_asked_about_instead_of_ignored() {
+    let ours = include_str!("../../foreign/made/histories/key-under-another-name.jsonl");
+    let jepsen =
+        "{:process 0, :type :invoke, :f :write, :k a, :value 1} {:process 0, :type :ok, :f :write, :value 1}
+        {:process 0, :type :invoke, :f :write, :k b, :value 2} {:process 0, :type :ok, :f :write, :value 2}
+        {:process 0, :type :invoke, :f :read, :k a, :value nil} {:process 0, :type :ok, :f :read, :value 1}";
+    for (text, from, to) in
+        [(ours, r#""out": 1"#, r#""out": 2"#), (jepsen, ":read, :value 1", ":read, :value 2")]
+    {
+        assert!(read(text).unwrap_err().contains("the field ‘k’ may be their key"), "{text}");
+
+        // A value that is written under `b` and read under `a` shows that there is only one register.
+        let history = read(&text.replace(from, to)).unwrap();
+        assert!(history.remarks.iter().any(|remark| remark.to_string().contains("ignored: ‘k’")), "{text}");
+    }
+}
+
+#[test]
 fn a_unit_that_was_assumed_is_named() {
     let ours = |time: &str| format!(r#"[{{"op":"put","key":"x","value":"1","call":{time},"ret":{time}}}]"#);
     let jepsens = |time: &str| format!("{{:time {time}, :type :invoke, :process 0, :f :write, :value 3}}");

@@ -111,7 +111,7 @@ fn hashicorps_causes_are_reported_with_what_they_led_to() {
             "2 0s a:1 starts an election for term 4, because it has heard nothing from its leader birch in time",
             "3 2s a:1 becomes the leader of term 4",
             "6 9s a:1 steps down as the leader of term 4, because it cannot reach a majority",
-            "7 11s a:1 denies its vote to c:1, since it still has a leader",
+            "7 11s a:1 denies its vote to c:1, since it still has a leader (b:1)",
         ]
     );
     // Without a term there is no verdict, but the logged reason is still reported.
@@ -138,7 +138,7 @@ Mar  2 10:00:05 h etcd[8]: a1 became pre-candidate at term 5
         [
             "1 0s a1 becomes the leader of term 4",
             "2 1s a1, in term 4, denies its vote to b2, because it has recently heard from a leader (the lease has not expired)",
-            "4 2s a1 steps down as the leader of term 4, because it learns about a higher term from b2",
+            "4 2s a1 steps down as the leader of term 4, because it learns about a higher term (5) from b2",
             "5 5s a1 tries to win term 6",
         ]
     );

@@ -189,6 +189,9 @@ pub struct ServerIdentity {
     pub name: String,
     /// The ID that the system uses internally.
     pub id: String,
+    /// The network addresses at which only this server was seen.
+    #[serde(skip)]
+    pub addresses: Vec<String>,
 }
 
 /// A correction of a server's clock, which makes its timestamps respect causality.
@@ -443,6 +446,13 @@ impl ImportedClusterLog {
     #[must_use]
     pub fn name(&self, server: ServerIndex) -> &str {
         self.servers.get(server as usize).map_or("?", |named| &named.name)
+    }
+
+    /// Finds the server that a line mentions by its ID or its address.
+    pub(super) fn find_server(&self, mention: &str) -> Option<ServerIndex> {
+        let is_meant =
+            |server: &ServerIdentity| server.id == mention || server.addresses.iter().any(|it| it == mention);
+        self.servers.iter().position(is_meant).map(|at| at as ServerIndex)
     }
 
     /// Describes the first file that exceeded a size limit, if any. In that case no property counts as

@@ -3,8 +3,9 @@
 //! Readers keep such a line verbatim as a [`LogFactKind::Remark`]. The list of key events attaches it to the event
 //! that it explains.
 
-use super::cluster_log::{ImportedClusterLog, ImportedLogFormat, LogFact, LogFactKind};
+use super::cluster_log::{ImportedClusterLog, ImportedLogFormat, LogFact, LogFactKind, ServerIndex};
 use crate::i18n::{LocalizedText, say};
+use crate::spelling::printable;
 
 /// The event that is expected to follow a logged reason.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -26,7 +27,7 @@ pub(super) struct KnownElectionCause(
 
 /// The phrases of hashicorp/raft (`raft.go`, `replication.go`), etcd's Raft (`raft.go`, `node.go`) and NATS
 /// (`raft.go`). The first match wins, so more specific phrases come first.
-pub(super) static CAUSES: [KnownElectionCause; 21] = [
+pub(super) static CAUSES: [KnownElectionCause; 29] = [
     KnownElectionCause("not triggering a leader election", "noVoter", ExpectedEventAfterCause::None),
     KnownElectionCause(
         "not part of stable configuration, aborting election",
@@ -49,8 +50,16 @@ pub(super) static CAUSES: [KnownElectionCause; 21] = [
         "term",
         ExpectedEventAfterCause::SteppingDown,
     ),
+    KnownElectionCause("found newer term, falling back", "term", ExpectedEventAfterCause::SteppingDown),
+    KnownElectionCause("another leader with higher term", "term", ExpectedEventAfterCause::SteppingDown),
     KnownElectionCause("new leader elected, stepping down", "leader", ExpectedEventAfterCause::SteppingDown),
     KnownElectionCause("since we have a leader", "refusesLease", ExpectedEventAfterCause::None),
+    KnownElectionCause(
+        "since node is not in configuration",
+        "refusesNonVoter",
+        ExpectedEventAfterCause::None,
+    ),
+    KnownElectionCause("since node is not a voter", "refusesNonVoter", ExpectedEventAfterCause::None),
     KnownElectionCause("since our last term is greater", "refusesLog", ExpectedEventAfterCause::None),
     KnownElectionCause("since our last index is greater", "refusesLog", ExpectedEventAfterCause::None),
     KnownElectionCause(
@@ -62,6 +71,10 @@ pub(super) static CAUSES: [KnownElectionCause; 21] = [
     KnownElectionCause("lease is not expired", "lease", ExpectedEventAfterCause::Refusal),
     KnownElectionCause(REJECTED, "newerLog", ExpectedEventAfterCause::Refusal),
     KnownElectionCause("received msgtimeoutnow from", "transfer", ExpectedEventAfterCause::Election),
+    KnownElectionCause("sent msgvote request to", "asksVote", ExpectedEventAfterCause::None),
+    KnownElectionCause("sent msgprevote request to", "asksPreVote", ExpectedEventAfterCause::None),
+    KnownElectionCause("received msgprevoteresp rejection from", "denied", ExpectedEventAfterCause::None),
+    KnownElectionCause(UPDATING_LEADER, "follows", ExpectedEventAfterCause::None),
     KnownElectionCause(" lost leader ", "lost", ExpectedEventAfterCause::None),
     KnownElectionCause(
         "stepping down from leader, detected higher term",
@@ -79,6 +92,8 @@ pub(super) const ENTERING_CANDIDATE: &str = "entering candidate state";
 /// The remarks that a server becomes a leader or a follower in an unknown term.
 pub(super) const ENTERING_LEADER: &str = "entering leader state";
 pub(super) const ENTERING_FOLLOWER: &str = "entering follower state";
+/// The start of the remark that a server follows the leader of an unknown term. The leader comes next.
+pub(super) const UPDATING_LEADER: &str = "updating leader to ";
 
 impl KnownElectionCause {
     /// Finds the known cause that a log message states.
@@ -92,22 +107,89 @@ impl KnownElectionCause {
         self.1 == "term"
     }
 
-    /// Describes the cause as a clause, naming the peer that the log message `words` mentions.
-    pub(super) fn describe(&self, cluster_log: &ImportedClusterLog, words: &str) -> LocalizedText {
-        let after = [" from ", " lost leader ", ": peer=", "peer {Voter "];
-        let peer = after.iter().find_map(|mark| words.split_once(mark)?.1.split([' ', ',']).next());
-        let peer = peer.map(|peer| peer.trim_matches('"')).filter(|peer| !["", "leader"].contains(peer));
-        let known =
-            |id| cluster_log.servers.iter().find(|server| server.id == id).map(|server| server.name.as_str());
-        let name = peer.map(|peer| known(peer).unwrap_or(peer)).unwrap_or_default();
+    /// Whether the message only names the server's leader.
+    pub(super) fn is_following(&self) -> bool {
+        self.1 == "follows"
+    }
 
-        say!(
+    /// Whether the message only says that a peer has denied a PreVote.
+    pub(super) fn is_denied_pre_vote(&self) -> bool {
+        self.1 == "denied"
+    }
+
+    /// Describes the cause as a clause, with the servers, terms and log positions in the log message `words`.
+    pub(super) fn describe(&self, cluster_log: &ImportedClusterLog, words: &str) -> LocalizedText {
+        let name = |mention: Option<&str>| {
+            let mention = mention.unwrap_or_default();
+            let known = cluster_log.find_server(mention).map(|server| cluster_log.name(server));
+            printable(known.unwrap_or(mention)).into_owned()
+        };
+        let peer = find_peer(words);
+        let leader = word_after(words, " leader=");
+        let term = find_higher_term(words);
+
+        let cause = say!(
             "foreign-cause",
             cause = self.1,
             has_peer = peer.is_some(),
-            peer = crate::spelling::printable(name).as_ref()
-        )
+            peer = name(peer),
+            has_leader = leader.is_some(),
+            leader = name(leader),
+            has_term = term.is_some(),
+            term = term.unwrap_or_default()
+        );
+        add_log_ends(cause, words)
     }
+}
+
+fn word_after<'a>(words: &'a str, mark: &str) -> Option<&'a str> {
+    let word = words.split_once(mark)?.1.split([' ', ',']).next()?.trim_matches('"');
+    (!word.is_empty()).then_some(word)
+}
+
+/// Returns the number after each occurrence of one of the marks.
+fn numbers_after<'a>(words: &'a str, marks: &[&str]) -> Vec<&'a str> {
+    let rests = marks.iter().flat_map(|mark| words.split(*mark).skip(1));
+    let numbers = rests.filter_map(|rest| rest.split(|letter: char| !letter.is_ascii_digit()).next());
+    numbers.filter(|number| !number.is_empty()).collect()
+}
+
+/// Returns the ID or address of the other server that a log message is about.
+pub(super) fn find_peer(words: &str) -> Option<&str> {
+    let marks = [" peer=", " from ", " lost leader ", " request to ", UPDATING_LEADER];
+    let peer = marks.iter().find_map(|mark| word_after(words, mark))?;
+    // NATS says "Stepping down from leader".
+    (!peer.eq_ignore_ascii_case("leader")).then_some(peer)
+}
+
+/// Returns the term that a message about a higher term gives. etcd gives the server's own term first.
+pub(super) fn find_higher_term(words: &str) -> Option<&str> {
+    numbers_after(words, &[" term=", "higher term: ", "[term: "]).pop()
+}
+
+/// Appends where the server's log ends, and where the candidate's does, if the log message says so.
+fn add_log_ends(cause: LocalizedText, words: &str) -> LocalizedText {
+    let terms = numbers_after(words, &["logterm: ", "-term="]);
+    let indexes = numbers_after(words, &[", index: ", "-index="]);
+    match (&terms[..], &indexes[..]) {
+        (&[term], &[index]) => say!("foreign-own-log-end", cause, index, term),
+        (&[own_term, term], &[own_index, index]) if (own_term, own_index) != (term, index) => {
+            say!("foreign-log-ends", cause, own_index, own_term, index, term)
+        }
+        (&[own_term, term], []) => say!("foreign-last-terms", cause, own_term, term),
+        ([], &[own_index, index]) => say!("foreign-last-indexes", cause, own_index, index),
+        _ => cause,
+    }
+}
+
+/// Returns another server and a term that it has reached, if the fact shows that.
+pub(super) fn find_peer_term(cluster_log: &ImportedClusterLog, fact: &LogFact) -> Option<(ServerIndex, u64)> {
+    if let LogFactKind::Vote { term, candidate, .. } = fact.what {
+        return Some((candidate, term));
+    }
+    let words = server_remark(cluster_log, fact)?;
+    let term = find_higher_term(words)?.parse().ok()?;
+    Some((cluster_log.find_server(find_peer(words)?)?, term))
 }
 
 /// Whether a leader of etcd logs that it has lost itself as the leader, which it does after stepping down.

@@ -11,11 +11,13 @@
 
 mod edn;
 mod jepsen;
+mod jepsen_faults;
 mod jepsen_values;
 mod monotonic_clock;
 mod native_json;
 pub(super) mod porcupine;
 mod time_conversion;
+mod unknown_fields;
 
 #[doc(inline)]
 pub use crate::check::imported_history_data::{ImportedHistory, TimeIntervalNote};
@@ -23,9 +25,8 @@ pub use porcupine::UNANSWERED;
 
 use crate::check::history::{HistoryOperation, OperationReturn};
 use crate::file_type::{DetectedFileType, recognise};
-use crate::i18n::{LocalizedText, all, say};
+use crate::i18n::say;
 use crate::kv::{KvOutput, Op};
-use crate::spelling::shortened_to;
 use std::borrow::Cow;
 use std::collections::BTreeSet;
 
@@ -117,13 +118,6 @@ fn add_initial_writes(history: &mut ImportedHistory, initial: Option<&str>) {
         let done = Some(OperationReturn { at_us: 0, answer: KvOutput::Done.into() });
         HistoryOperation { client: 0, op: Op::Put { key, value: value.into() }, call_us: 0, done }
     }));
-}
-
-/// Returns a warning if operations without a key, which are treated as one register, have fields that may be
-/// their keys.
-fn missing_key_remark(ignored: &BTreeSet<String>) -> Option<LocalizedText> {
-    let fields = all(ignored.iter().take(8).map(|name| format!("‘{}’", shortened_to(30, name.clone()))));
-    (!ignored.is_empty()).then(|| say!("history-no-key", register = REGISTER, fields))
 }
 
 /// Gives clients numbers, in the order in which they appear.

@@ -7,7 +7,7 @@ use super::cluster_log::{
 };
 use super::election_causes::{
     ENTERING_CANDIDATE, ENTERING_FOLLOWER, ENTERING_LEADER, ExpectedEventAfterCause, KnownElectionCause,
-    has_lost_itself, server_remark,
+    find_peer, has_lost_itself, server_remark,
 };
 use super::rollbacks::find_rollbacks;
 use super::server_state_reconstruction::{ReconstructedServer, replay};
@@ -51,6 +51,8 @@ pub fn first_and_last_key_events(
         started,
         configurations,
         campaigning: trying,
+        last_leader: None,
+        pre_vote_denials: BTreeSet::new(),
         cause: None,
         commit: 0,
         commit_streak: None,
@@ -88,6 +90,10 @@ struct KeyEventCollector<'a> {
     configurations: ReportedConfigurationTracker<'a>,
     /// The servers whose attempt to be elected has not ended yet.
     campaigning: BTreeSet<ServerIndex>,
+    /// The server that was last seen as a leader.
+    last_leader: Option<ServerIndex>,
+    /// The voter and the candidate of each PreVote that the voter has logged as denied.
+    pre_vote_denials: BTreeSet<(ServerIndex, ServerIndex)>,
     /// The reason given in the last line, if any: its server, its expected consequence and its text.
     cause: Option<(ServerIndex, ExpectedEventAfterCause, LocalizedText)>,
     /// The highest commitIndex of any server so far.
@@ -189,6 +195,9 @@ impl<'a> KeyEventCollector<'a> {
             {
                 return;
             }
+            if self.is_told_by_peer(known, server, words) {
+                return;
+            }
             let cause = known.describe(self.cluster_log, words);
             self.line(number, say!("foreign-states-cause", server = name, cause = cause.clone()));
             // etcd's followers log a higher term too, so a server of unknown role may not be stepping down.
@@ -201,6 +210,17 @@ impl<'a> KeyEventCollector<'a> {
             return;
         };
         self.line(number, sentence);
+    }
+
+    /// Whether a server's message only repeats what the log of the peer that it names has shown.
+    fn is_told_by_peer(&self, known: &KnownElectionCause, server: ServerIndex, words: &str) -> bool {
+        let Some(peer) = find_peer(words).and_then(|peer| self.cluster_log.find_server(peer)) else {
+            return false;
+        };
+        if known.is_following() {
+            return self.last_leader == Some(peer);
+        }
+        known.is_denied_pre_vote() && self.pre_vote_denials.contains(&(peer, server))
     }
 
     /// The sentence for a server that becomes a follower, if that ends an attempt or has a cause.
@@ -226,6 +246,10 @@ impl<'a> KeyEventCollector<'a> {
         }
         if matches!(fact.what, LogFactKind::Started | LogFactKind::Role { role: ImportedRole::Leader, .. }) {
             self.campaigning.remove(&fact.server);
+        }
+        self.last_leader = fact.leader().map(|(_, leader)| leader).or(self.last_leader);
+        if let LogFactKind::PreVote { candidate, granted: false, .. } = fact.what {
+            self.pre_vote_denials.insert((fact.server, candidate));
         }
 
         let sentence = match &fact.what {

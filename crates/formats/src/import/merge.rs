@@ -181,7 +181,13 @@ impl ClusterFiles {
         self.name_by_id();
         self.forget_yearless_times();
 
-        let (servers, numbers) = unify_servers(&self.servers);
+        let (mut servers, numbers) = unify_servers(&self.servers);
+        for (address, ids) in self.addresses.iter().filter(|(_, ids)| ids.len() == 1) {
+            if let Some(server) = servers.iter_mut().find(|server| ids.contains(&server.id)) {
+                server.addresses.push(address.clone());
+            }
+        }
+
         let unite = &mut |server: &mut ServerIndex| *server = numbers[*server as usize];
         for strand in &mut self.sequences {
             strand.owner.iter_mut().for_each(&mut *unite);
@@ -324,6 +330,7 @@ fn unify_servers(all: &[ServerAliases]) -> (Vec<ServerIdentity>, Vec<ServerIndex
             ServerIdentity {
                 name: printable(label.map_or(id.as_str(), |label| label)).into(),
                 id: id.clone(),
+                addresses: Vec::new(),
             },
             place,
         ));

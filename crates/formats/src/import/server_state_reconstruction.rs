@@ -4,6 +4,7 @@ use super::cluster_log::{
     ImportedClusterLog, ImportedEntryKind, ImportedLeader, ImportedLogFormat, ImportedRole, IndexAndTerm,
     LogFact, LogFactKind, ServerIndex,
 };
+use super::election_causes::find_peer_term;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -254,6 +255,8 @@ pub(super) struct ClusterLogReplay<'a> {
     cluster_log: &'a ImportedClusterLog,
     leaders: BTreeMap<u64, ImportedLeader>,
     states: ReconstructedServers,
+    /// For each server, whether it logs any term itself.
+    logs_own_term: Vec<bool>,
     /// The groups into which the network is split.
     groups: &'a [Box<[ServerIndex]>],
     /// The number of facts replayed so far.
@@ -264,8 +267,14 @@ pub(super) type ReconstructedServers = BTreeMap<(ServerIndex, ImportedLogFormat)
 
 impl<'a> ClusterLogReplay<'a> {
     pub(super) fn of(cluster_log: &'a ImportedClusterLog) -> ClusterLogReplay<'a> {
+        let mut logs_own_term = vec![false; cluster_log.servers.len()];
+        for fact in &cluster_log.facts {
+            logs_own_term[fact.server as usize] |= fact.what.own_term().is_some();
+        }
+
         ClusterLogReplay {
             cluster_log,
+            logs_own_term,
             leaders: cluster_log.leaders(),
             states: ReconstructedServers::new(),
             groups: &[],
@@ -289,10 +298,17 @@ impl<'a> ClusterLogReplay<'a> {
         see(state, self.next, fact);
         state.apply(fact, self.next, file.system);
 
-        // Infer the term of a leader that has no file from its followers.
-        if let LogFactKind::Follows { term, leader } = fact.what
+        // Infer the term of a server that has no file from what the others say about it.
+        let hearsay = match fact.what {
+            LogFactKind::Follows { term, leader } => Some((leader, term)),
+            // These may be out of order with the peer's own lines.
+            _ => {
+                find_peer_term(self.cluster_log, fact).filter(|(peer, _)| !self.logs_own_term[*peer as usize])
+            }
+        };
+        if let Some((peer, term)) = hearsay
             && !file.system.records_disk_state()
-            && let state = self.states.entry((leader, file.system)).or_default()
+            && let state = self.states.entry((peer, file.system)).or_default()
             && state.own_term.is_none()
             && state.term < term
         {

@@ -4,16 +4,16 @@
 //! - `:ok` happened, `:fail` did not and is left out, `:info` may have happened at any time since, or not at all; so may
 //!   what was never completed.
 //! - Keys and versions are unwrapped, and values are compared as EDN defines equality (`jepsen_values.rs`).
-//! - The events of the nemesis are annotations.
+//! - The events of the nemesis are annotations (`jepsen_faults.rs`).
 
 use super::edn::{EdnParser, EdnValue, unquoted};
+use super::jepsen_faults::{NemesisEvent, find_fault_periods};
 use super::jepsen_values::{
     JepsenValueShape, JepsenValueShapeDetector, check_versions, split_key, unquote_values,
 };
 use super::monotonic_clock::MonotonicClock;
-use super::{
-    ClientNumbering, ImportedHistory, REGISTER, TimeIntervalNote, add_initial_writes, missing_key_remark,
-};
+use super::unknown_fields::UnknownFields;
+use super::{ClientNumbering, ImportedHistory, REGISTER, add_initial_writes};
 use crate::check::history::{ClientHistory, HistoryOperation, OperationResult, OperationReturn};
 use crate::i18n::{LocalizedText, say};
 use crate::import::input::without_colours;
@@ -44,8 +44,8 @@ struct JepsenEvent<'a> {
     at_us: Option<u64>,
     /// Whether the time is a fraction, which is taken for seconds.
     is_in_seconds: bool,
-    /// The names of the event's non-standard fields.
-    others: Vec<String>,
+    /// The names and values of the event's non-standard fields.
+    others: Vec<(String, String)>,
 }
 
 impl JepsenEvent<'_> {
@@ -73,7 +73,7 @@ pub(super) fn read(text: &str, initial: Option<&str>) -> Result<ImportedHistory,
 
     let mut builder = JepsenHistoryBuilder { shape: survey.shape(), ..JepsenHistoryBuilder::default() };
     each_event(text, &mut |event| builder.add_event(&event))?;
-    let mut history = builder.finish(initial);
+    let mut history = builder.finish(initial)?;
     history.remarks.extend(survey.is_mixed().then(|| say!("history-pairs-are-values")));
     // EDN and JSON that were cut off are refused. A line of a log does not show it.
     if is_log(text) && !text.trim_end_matches([' ', '\t']).ends_with('\n') {
@@ -119,6 +119,12 @@ fn read_seconds(time: &EdnValue) -> Option<f64> {
     }
 }
 
+/// Returns the name and the value of each field of a map.
+fn list_fields(map: &EdnValue) -> impl Iterator<Item = (String, String)> {
+    let fields = map.fields().iter();
+    fields.filter_map(|(name, value)| Some((name.as_text()?.into(), value.canonical().unwrap_or_default())))
+}
+
 /// Reads an event from an EDN or JSON map.
 fn event_from_map<'a>(map: &EdnValue<'a>) -> Option<JepsenEvent<'a>> {
     let field = |name| map.get(name).cloned();
@@ -128,11 +134,7 @@ fn event_from_map<'a>(map: &EdnValue<'a>) -> Option<JepsenEvent<'a>> {
         }
         _ => return None,
     };
-    let others = map
-        .fields()
-        .iter()
-        .filter_map(|(name, _)| name.as_text())
-        .filter(|name| !STANDARD_FIELDS.contains(name));
+    let others = list_fields(map).filter(|(name, _)| !STANDARD_FIELDS.contains(&name.as_str()));
     Some(JepsenEvent {
         process: field("process")?,
         kind,
@@ -141,7 +143,7 @@ fn event_from_map<'a>(map: &EdnValue<'a>) -> Option<JepsenEvent<'a>> {
         value: field("value").unwrap_or(EdnValue::Nil),
         at_us: map.get("time").and_then(time_us),
         is_in_seconds: map.get("time").and_then(read_seconds).is_some(),
-        others: others.map(String::from).collect(),
+        others: others.collect(),
     })
 }
 
@@ -190,10 +192,8 @@ struct JepsenHistoryBuilder {
     /// The versions of completed operations, by their position in the file.
     versions: HashMap<usize, i64>,
     /// The unknown fields of operations without a key. One of them may be meant as the key.
-    ignored: BTreeSet<String>,
-    /// The injected faults that are still active, by their name without the prefix `start`.
-    faults: Vec<(String, TimeIntervalNote)>,
-    annotations: Vec<TimeIntervalNote>,
+    ignored: UnknownFields,
+    faults: Vec<NemesisEvent>,
 }
 
 impl JepsenHistoryBuilder {
@@ -204,7 +204,7 @@ impl JepsenHistoryBuilder {
         let since = event.at_us.map(|at_us| at_us.saturating_sub(*self.begin_us.get_or_insert(at_us)));
         let at_us = self.clock.next_timestamp(since);
 
-        let process = unquoted(&event.process.canonical().unwrap_or_default()).to_owned();
+        let process = unquoted(event.process.canonical().as_deref().unwrap_or("nil")).to_owned();
         if event.is_fault(self.open.contains_key(&process)) {
             self.record_fault(event, at_us);
             return Ok(());
@@ -255,9 +255,10 @@ impl JepsenHistoryBuilder {
         let (key, _, value) =
             self.split_key_version_value(event).ok_or_else(|| say!("history-mixed-keys"))?;
         if key.is_none() {
-            let in_read =
-                value.fields().iter().filter(|_| event.f == "read").filter_map(|(name, _)| name.as_text());
-            self.ignored.extend(event.others.iter().cloned().chain(in_read.map(String::from)));
+            let in_read = list_fields(&value).filter(|_| event.f == "read");
+            for (name, value) in event.others.iter().cloned().chain(in_read) {
+                self.ignored.add(place, &name, value);
+            }
         }
 
         let op = to_kv_operation(&event.f, key.unwrap_or_else(|| REGISTER.into()), &value)?;
@@ -293,35 +294,15 @@ impl JepsenHistoryBuilder {
         Ok(())
     }
 
-    /// Records a fault event. The events that begin and end a fault become one annotation.
     fn record_fault(&mut self, event: &JepsenEvent, at_us: u64) {
         let with = event.value.canonical().map(|value| format!(" {}", unquoted(&value))).unwrap_or_default();
         let text = shortened_to(FAULT_MAX, format!("{}{with}", event.f));
-        let fault = TimeIntervalNote { from_us: at_us, to_us: at_us, text };
-
-        let same = |name: &str| self.faults.iter().position(|(other, _)| other == name);
-        if let Some(name) = event.f.strip_prefix("stop") {
-            if let Some(begun) = same(name) {
-                let (_, begun) = self.faults.remove(begun);
-                self.annotations.push(TimeIntervalNote { to_us: at_us, ..begun });
-            }
-        } else if let Some(name) = event.f.strip_prefix("start") {
-            match same(name) {
-                Some(begun) => self.faults[begun].1.text = fault.text,
-                None => self.faults.push((name.into(), fault)),
-            }
-        } else if let Some(begun) = same(&event.f) {
-            let (_, begun) = self.faults.remove(begun);
-            self.annotations.push(TimeIntervalNote { to_us: at_us, text: fault.text, ..begun });
-        } else {
-            self.faults.push((event.f.clone(), fault));
-        }
+        let targets_all = event.value.as_text() == Some("all");
+        self.faults.push(NemesisEvent { f: event.f.clone(), targets_all, at_us, text });
     }
 
-    fn finish(mut self, initial: Option<&str>) -> ImportedHistory {
-        let end_us = self.clock.next_timestamp(None);
-        let last = self.faults.into_iter().map(|(_, fault)| TimeIntervalNote { to_us: end_us, ..fault });
-        self.annotations.extend(last);
+    fn finish(mut self, initial: Option<&str>) -> Result<ImportedHistory, LocalizedText> {
+        let annotations = find_fault_periods(&self.faults, self.clock.next_timestamp(None));
 
         let mut remarks = Vec::new();
         if !self.failed.is_empty() {
@@ -331,7 +312,6 @@ impl JepsenHistoryBuilder {
             remarks.push(say!("history-no-times"));
         }
         remarks.extend(self.has_seconds.then(|| say!("history-jepsen-seconds")));
-        remarks.extend(missing_key_remark(&self.ignored));
 
         let mut kept = vec![true; self.operations.len()];
         self.failed.iter().for_each(|at| kept[*at] = false);
@@ -343,9 +323,12 @@ impl JepsenHistoryBuilder {
             history: ClientHistory(operations.map(|(_, operation)| operation).collect()),
             clients: self.clients.names,
             places,
-            annotations: self.annotations,
+            annotations,
             remarks,
         };
+
+        let remark = self.ignored.check(&history)?;
+        history.remarks.extend(remark);
 
         let initial = initial
             .map(|text| EdnParser::new(text).parse_whole_value().unwrap_or(EdnValue::Text(text.into())));
@@ -358,7 +341,7 @@ impl JepsenHistoryBuilder {
                 check_versions(&mut history.history.0[..history.places.len()], &versions.collect());
             history.remarks.push(say!("history-versioned", unchecked));
         }
-        history
+        Ok(history)
     }
 }
 

@@ -2,13 +2,13 @@
 //! operation per line, numbers instead of strings, named clients and unknown fields.
 
 use super::time_conversion::{has_bare_times, to_microseconds};
-use super::{ClientNumbering, ImportedHistory, REGISTER, missing_key_remark};
+use super::unknown_fields::UnknownFields;
+use super::{ClientNumbering, ImportedHistory, REGISTER};
 use crate::check::history::{ClientHistory, HistoryOperation};
 use crate::i18n::say;
 use crate::spelling::shortened;
 use serde::Deserialize;
 use serde_json::{Map, Value};
-use std::collections::BTreeSet;
 
 /// The fields that are read. All others are ignored.
 const FIELDS: [&str; 9] = ["client", "key", "op", "value", "expect", "out", "ok", "call", "ret"];
@@ -86,7 +86,8 @@ fn read_leniently(text: &str, strict: &str) -> Result<ImportedHistory, String> {
     let JsonHistoryBuilder { clients, imported: mut history, failed, ignored } = builder;
     history.clients = clients.names;
     history.remarks.extend((failed > 0).then(|| say!("history-failed", count = failed)));
-    history.remarks.extend(missing_key_remark(&ignored));
+    let remark = ignored.check(&history)?;
+    history.remarks.extend(remark);
 
     let mut history = with_overlap_remark(history);
     if let Some(calls) = calls {
@@ -105,13 +106,15 @@ struct JsonHistoryBuilder {
     imported: ImportedHistory,
     failed: usize,
     /// The unknown fields of operations without a key. One of them may be meant as the key.
-    ignored: BTreeSet<String>,
+    ignored: UnknownFields,
 }
 
 impl JsonHistoryBuilder {
     fn add_operation(&mut self, place: usize, mut fields: Map<String, Value>) -> serde_json::Result<()> {
         if !fields.contains_key("key") {
-            self.ignored.extend(fields.keys().filter(|name| !FIELDS.contains(&name.as_str())).cloned());
+            for (name, value) in fields.iter().filter(|(name, _)| !FIELDS.contains(&name.as_str())) {
+                self.ignored.add(place, name, value.to_string());
+            }
         }
         if let Some(name) = ["call", "ret"].into_iter().find(|name| {
             fields.get(*name).is_some_and(|time| !time.is_u64() && (!time.is_null() || *name == "call"))
@@ -128,7 +131,8 @@ impl JsonHistoryBuilder {
 
         let client = match fields.get("client") {
             // Client 0 is anonymous.
-            None => 0,
+            None | Some(Value::Null) => 0,
+            Some(Value::String(name)) if name.trim().is_empty() => 0,
             Some(Value::Number(number)) if number.as_u64() == Some(0) => 0,
             Some(Value::Number(number)) => self.clients.number(format!("C{number}")),
             Some(name) => self.clients.number(as_text(name.clone()).as_str().unwrap_or_default().into()),

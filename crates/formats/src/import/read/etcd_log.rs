@@ -1,4 +1,5 @@
-//! Reads elections from etcd's server log, as JSON or as the text that was the default up to 3.4.
+//! Reads elections from etcd's server log, as JSON, in the console format, or as the text that was the
+//! default up to 3.4.
 //!
 //! The messages come from `raft.go` and `node.go` in etcd-io/raft, formerly `raft/` in etcd. Each names the
 //! server that logs it. They say nothing about entries, acknowledgements or commits.
@@ -8,7 +9,7 @@ use super::server_log_preprocessor::{
     FactSequencesByServer, PendingServerNames, ServerLogLine, ServerLogParser, split_json,
 };
 use crate::import::cluster_log::{ImportedRole, IndexAndTerm, LogFactKind, ServerIndex};
-use crate::import::election_causes::{KnownElectionCause, REJECTED};
+use crate::import::election_causes::{KnownElectionCause, REJECTED, find_peer};
 use crate::import::parsed_file_contents::{FactSequenceId, ImportedFileFacts, SkipReason};
 use crate::import::timestamps::{self, parse_timestamp};
 use serde::Deserialize;
@@ -20,7 +21,8 @@ use std::collections::HashMap;
 const TEXT_MARKS: [&str; 4] = [" | raft: ", " | etcdserver: ", " | embed: ", " | etcdserver/membership: "];
 
 /// The phrases about votes up to etcd 3.0, each with its later form.
-const OLD_WORDS: [(&str, &str); 4] = [
+const OLD_WORDS: [(&str, &str); 5] = [
+    ("] sent vote request ", "] sent MsgVote request "),
     (" received vote from ", " received MsgVoteResp from "),
     (" received vote rejection from ", " received MsgVoteResp rejection from "),
     ("] voted for ", "] cast MsgVote for "),
@@ -30,7 +32,7 @@ const OLD_WORDS: [(&str, &str); 4] = [
 #[derive(Default, Deserialize)]
 struct EtcdLogLine<'a> {
     ts: Option<Value>,
-    #[serde(borrow)]
+    #[serde(borrow, default)]
     msg: Cow<'a, str>,
     #[serde(borrow, rename = "local-member-id")]
     member: Option<Cow<'a, str>>,
@@ -48,8 +50,29 @@ struct EtcdLogLine<'a> {
 pub(super) struct EtcdLogReader {
     sequences: FactSequencesByServer,
     names: PendingServerNames,
-    /// The cluster ID and last term, if known, of each server that has logged a line.
-    writers: HashMap<ServerIndex, (Option<String>, Option<u64>)>,
+    writers: HashMap<ServerIndex, EtcdWriter>,
+}
+
+/// What is known of a server that has logged a line.
+#[derive(Default)]
+struct EtcdWriter {
+    cluster: Option<String>,
+    term: Option<u64>,
+    /// The server's last role, with the term in which it took that role.
+    role: Option<(ImportedRole, u64)>,
+}
+
+/// Splits a line of the console format that is about the server's identity into its prefix, its message and
+/// its fields as JSON. The message follows the place in the source.
+fn split_console(line: &str) -> Option<(&str, &str, &str)> {
+    let (before, json) = split_json(line)?;
+    let after_file = before.rsplit_once(".go:")?.1;
+    let message = after_file.trim_start_matches(|letter: char| letter.is_ascii_digit());
+    let prefix = before.strip_suffix(message)?;
+    let message = message.trim();
+    let is_identity =
+        message.contains("local member") || ["starting an etcd server", "removed member"].contains(&message);
+    is_identity.then_some((prefix, message, json))
 }
 
 /// Splits a line of the text log into its prefix and its message.
@@ -80,8 +103,12 @@ fn split_at_sentence(line: &str) -> Option<(&str, &str)> {
 ///
 /// Programs with many Raft groups log the same messages with short IDs, and are not one cluster.
 fn find_sentence(line: &str) -> Option<(&str, &str, bool)> {
-    const AFTER_ID: [&str; 11] = [
+    const AFTER_ID: [&str; 15] = [
         " became ",
+        " is starting a new election ",
+        " no leader at term ",
+        " cannot campaign at term ",
+        " received MsgPreVoteResp ",
         " [logterm: ",
         " [term: ",
         " [term ",
@@ -115,6 +142,10 @@ fn find_sentence(line: &str) -> Option<(&str, &str, bool)> {
 }
 
 impl<'a> EtcdLogLine<'a> {
+    fn of_json(json: &'a str) -> Option<EtcdLogLine<'a>> {
+        EtcdLogLine::deserialize(&mut serde_json::Deserializer::from_str(json)).ok()
+    }
+
     /// Converts a message of the text log to the fields of its JSON form.
     fn of_text(msg: &'a str) -> EtcdLogLine<'a> {
         let line = EtcdLogLine { msg: msg.into(), ..EtcdLogLine::default() };
@@ -135,7 +166,7 @@ impl<'a> EtcdLogLine<'a> {
 impl ServerLogParser for EtcdLogReader {
     fn is_own(line: &str) -> bool {
         if !line.contains("\"msg\"") {
-            return split_text(line).is_some();
+            return split_text(line).is_some() || split_console(line).is_some();
         }
         let signs =
             ["\"raft\"", "\"raft/", "local member", "\"starting an etcd server\"", "\"removed member\""];
@@ -144,13 +175,17 @@ impl ServerLogParser for EtcdLogReader {
 
     fn record(&mut self, record: ServerLogLine, draft: &mut ImportedFileFacts) {
         let of_json = |(prefix, json)| {
-            let line = EtcdLogLine::deserialize(&mut serde_json::Deserializer::from_str(json)).ok()?;
+            let line = EtcdLogLine::of_json(json).filter(|line| !line.msg.is_empty())?;
             let at_us = match &line.ts {
                 Some(Value::String(text)) => parse_timestamp(text),
                 Some(Value::Number(seconds)) => seconds.as_f64().map(|seconds| (seconds * 1e6) as i64),
                 _ => None,
             };
             Some((prefix, at_us, line, false))
+        };
+        let of_console = |(prefix, msg, json)| {
+            let line = EtcdLogLine { msg: Cow::Borrowed(msg), ..EtcdLogLine::of_json(json)? };
+            Some((prefix, timestamps::last_in_prefix(prefix), line, false))
         };
         let of_text = |(prefix, msg)| {
             (
@@ -161,8 +196,10 @@ impl ServerLogParser for EtcdLogReader {
             )
         };
 
-        let parsed =
-            split_json(record.text).and_then(of_json).or_else(|| split_text(record.text).map(of_text));
+        let parsed = split_json(record.text)
+            .and_then(of_json)
+            .or_else(|| split_console(record.text).and_then(of_console))
+            .or_else(|| split_text(record.text).map(of_text));
         let recognised = parsed.and_then(|(prefix, at_us, line, is_open)| {
             self.read_line(prefix, &line, LogLinePosition { line: record.line, at_us, is_open }, draft)
         });
@@ -189,7 +226,7 @@ impl EtcdLogReader {
         draft: &mut ImportedFileFacts,
     ) -> FactSequenceId {
         let strand = self.sequences.sequence_for(own, None, place.at_us, draft);
-        let (cluster, _) = self.writers.entry(own).or_default();
+        let cluster = &self.writers.entry(own).or_default().cluster;
         if cluster.is_some() {
             draft.sequences[strand].cluster.clone_from(cluster);
         }
@@ -215,7 +252,7 @@ impl EtcdLogReader {
             if let Some(name) = published.map(|[name]| name).or(stated.as_deref()) {
                 draft.set_label(own, name);
             }
-            self.writers.entry(own).or_default().0 = Some(line.cluster.as_deref()?.into());
+            self.writers.entry(own).or_default().cluster = Some(line.cluster.as_deref()?.into());
             self.sequence_of(own, place, draft);
         } else if let Some(id) = line.removed.as_deref().filter(|id| Some(*id) == line.member.as_deref()) {
             // A removed member shuts down. A leader does so without logging that it steps down.
@@ -259,30 +296,98 @@ impl EtcdLogReader {
             return Some(());
         }
 
-        let is_sure =
-            !is_open && (!msg.contains(REJECTED) || has_newer_log_than_candidate(msg) == Some(true));
-        let cause = KnownElectionCause::from_log_message(msg).filter(|_| is_sure).and_then(|_| {
-            let own = server_by_hex_id(msg.trim_start_matches("raft.node: ").split(' ').next()?, draft)?;
-            let strand = self.sequence_of(own, place, draft);
-            draft.add_fact(strand, own, at, at_us, LogFactKind::Remark { text: msg.into() });
-            // An excerpt may name its former leader nowhere else.
-            if let Some([_, leader, _]) = match_pattern(msg, "{} lost leader {} at term {}") {
-                server_by_hex_id(leader, draft);
-            }
-            Some(())
-        });
+        let renamed =
+            OLD_WORDS.iter().find(|(old, _)| msg.contains(old)).map(|(old, new)| msg.replace(old, new));
+        let current = renamed.as_deref().unwrap_or(msg);
+        if let Some([_, kind, _]) = match_pattern(current, "{}] sent {} request to {}") {
+            return self.record_request(current, kind, place, draft);
+        }
 
-        let Some((own, who, what)) = parse_raft_message(msg, draft) else { return cause };
-        let (_, known) = self.writers.entry(own).or_default();
+        let parsed = parse_raft_message(current, draft);
+        let proves_term =
+            parsed.as_ref().is_some_and(|(own, who, what)| own == who && what.proven_term().is_some());
+        let term = if proves_term { None } else { self.record_new_term(msg, place, draft) };
+        let cause = self.record_cause(msg, place, draft);
+
+        let Some((own, who, what)) = parsed else { return cause.or(term) };
+        let writer = self.writers.entry(own).or_default();
         // In a truncated line, a term lower than the previous one has probably lost a digit.
-        if is_open && (what.proven_term().is_none() || what.proven_term() < *known) {
+        if is_open && (what.proven_term().is_none() || what.proven_term() < writer.term) {
             return None;
         }
 
-        *known = what.proven_term().or(*known);
+        writer.term = what.proven_term().or(writer.term);
+        if let LogFactKind::Role { role, term } = what {
+            writer.role = Some((role, term));
+        }
         let strand = self.sequence_of(own, place, draft);
         draft.add_fact(strand, who, at, at_us, what);
         Some(())
+    }
+
+    /// Records the term that a message mentions in passing, unless it is known already.
+    fn record_new_term(
+        &mut self,
+        msg: &str,
+        place: LogLinePosition,
+        draft: &mut ImportedFileFacts,
+    ) -> Option<()> {
+        let term = find_own_term(msg).filter(|_| !place.is_open)?;
+        let own = find_writer(msg, draft)?;
+        let writer = self.writers.entry(own).or_default();
+        if writer.term >= Some(term) {
+            return None;
+        }
+
+        writer.term = Some(term);
+        let strand = self.sequence_of(own, place, draft);
+        draft.add_fact(strand, own, place.line, place.at_us, LogFactKind::Term { term });
+        Some(())
+    }
+
+    /// Records a message in which a server says why it acts.
+    fn record_cause(
+        &mut self,
+        msg: &str,
+        place: LogLinePosition,
+        draft: &mut ImportedFileFacts,
+    ) -> Option<()> {
+        let is_sure =
+            !place.is_open && (!msg.contains(REJECTED) || has_newer_log_than_candidate(msg) == Some(true));
+        KnownElectionCause::from_log_message(msg).filter(|_| is_sure)?;
+        let own = find_writer(msg, draft)?;
+        let strand = self.sequence_of(own, place, draft);
+        draft.add_fact(strand, own, place.line, place.at_us, LogFactKind::Remark { text: msg.into() });
+
+        // An excerpt may name the peer nowhere else.
+        find_peer(msg).and_then(|peer| server_by_hex_id(peer, draft));
+        Some(())
+    }
+
+    /// Records the election that a request for a vote belongs to, if its beginning is not in the file.
+    fn record_request(
+        &mut self,
+        msg: &str,
+        kind: &str,
+        place: LogLinePosition,
+        draft: &mut ImportedFileFacts,
+    ) -> Option<()> {
+        let role = match kind {
+            "MsgPreVote" => ImportedRole::PreCandidate,
+            "MsgVote" => ImportedRole::Candidate,
+            _ => return None,
+        };
+        let term = find_own_term(msg).filter(|_| !place.is_open)?;
+        let own = find_writer(msg, draft)?;
+        let writer = self.writers.entry(own).or_default();
+        if writer.role.replace((role, term)) == Some((role, term)) {
+            return None;
+        }
+
+        writer.term = Some(term);
+        let strand = self.sequence_of(own, place, draft);
+        draft.add_fact(strand, own, place.line, place.at_us, LogFactKind::Role { role, term });
+        self.record_cause(msg, place, draft)
     }
 
     /// Records a server's start, and the state that it loaded from its disk.
@@ -323,6 +428,19 @@ fn server_by_hex_id(id: &str, draft: &mut ImportedFileFacts) -> Option<ServerInd
         .map(|id| draft.get_or_add_server(&format!("{id:x}")))
 }
 
+/// Returns the server that logged a message of Raft.
+fn find_writer(msg: &str, draft: &mut ImportedFileFacts) -> Option<ServerIndex> {
+    server_by_hex_id(msg.trim_start_matches("raft.node: ").split(' ').next()?, draft)
+}
+
+/// Returns the term of the server that logged a message of Raft. It follows the server's ID, or "at term".
+fn find_own_term(msg: &str) -> Option<u64> {
+    let after_id = msg.split_once(' ')?.1;
+    let bracketed = ["[term: ", "[term "].iter().find_map(|mark| after_id.strip_prefix(mark));
+    let rest = bracketed.or_else(|| Some(msg.split_once(" at term ")?.1))?;
+    rest.split(|letter: char| !letter.is_ascii_digit()).next()?.parse().ok()
+}
+
 /// Parses a Raft message into the server that logged it, the server that it is about, and the fact.
 fn parse_raft_message(
     msg: &str,
@@ -360,8 +478,6 @@ fn parse_raft_message(
         return Some((own, own, LogFactKind::Transfer { to: server(to)? }));
     }
 
-    let renamed = OLD_WORDS.iter().find(|(old, _)| msg.contains(old)).map(|(old, new)| msg.replace(old, new));
-    let msg = renamed.as_deref().unwrap_or(msg);
     // Take votes from the candidate's log too, since the voter's own log may be missing.
     if let Some([own, voter, at]) = match_pattern(msg, "{} received MsgVoteResp from {} at term {}") {
         let own = server(own)?;

@@ -9,7 +9,8 @@ use super::server_log_preprocessor::{FactSequencesByServer, JUMP_US, ServerLogLi
 use crate::i18n::say;
 use crate::import::cluster_log::{ImportedRole, LogFactKind, ServerIndex};
 use crate::import::election_causes::{
-    ENTERING_CANDIDATE, ENTERING_FOLLOWER, ENTERING_LEADER, ExpectedEventAfterCause,
+    ENTERING_CANDIDATE, ENTERING_FOLLOWER, ENTERING_LEADER, ExpectedEventAfterCause, UPDATING_LEADER,
+    find_higher_term,
 };
 use crate::import::parsed_file_contents::{ImportLimit, ImportedFileFacts, SkipReason};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
@@ -98,7 +99,7 @@ fn named_writers(events: &[HashicorpEvent], draft: &mut ImportedFileFacts) -> Ve
     let is_role = |event: &HashicorpEvent| {
         matches!(
             event.kind,
-            HashicorpEventKind::Follower | HashicorpEventKind::Candidate(_) | HashicorpEventKind::Leader
+            HashicorpEventKind::Follower(_) | HashicorpEventKind::Candidate(_) | HashicorpEventKind::Leader
         )
     };
     let has_stranger = events.iter().any(|event| is_role(event) && event.address.is_none());
@@ -143,7 +144,7 @@ fn named_writers(events: &[HashicorpEvent], draft: &mut ImportedFileFacts) -> Ve
                 }
             }
             (HashicorpEventKind::Start(_), _)
-                if matches!(next, Some(HashicorpEventKind::Follower))
+                if matches!(next, Some(HashicorpEventKind::Follower(_)))
                     && (only.is_some() || is_alone(events, at)) =>
             {
                 writers[at] = named[at + 1];
@@ -152,7 +153,7 @@ fn named_writers(events: &[HashicorpEvent], draft: &mut ImportedFileFacts) -> Ve
                 let follows = matches!(
                     (cause.2, next),
                     (ExpectedEventAfterCause::Election, Some(HashicorpEventKind::Candidate(_)))
-                        | (ExpectedEventAfterCause::SteppingDown, Some(HashicorpEventKind::Follower))
+                        | (ExpectedEventAfterCause::SteppingDown, Some(HashicorpEventKind::Follower(_)))
                 );
                 writers[at] = if follows { named[at + 1] } else { only };
             }
@@ -170,7 +171,7 @@ fn is_alone(events: &[HashicorpEvent], at: usize) -> bool {
     let around = [at.checked_sub(1), Some(at + 2)].into_iter().filter_map(|other| events.get(other?));
     !around
         .filter(|other| are_close(other, &events[at]))
-        .any(|other| matches!(other.kind, HashicorpEventKind::Start(_) | HashicorpEventKind::Follower))
+        .any(|other| matches!(other.kind, HashicorpEventKind::Start(_) | HashicorpEventKind::Follower(_)))
 }
 
 /// Attributes each event to a server, in a log that names none: a jump back in time begins another server's
@@ -211,7 +212,7 @@ fn second_writer(events: &[HashicorpEvent]) -> Option<u64> {
             (leads, stood) = (false, 0);
             false
         }
-        HashicorpEventKind::Follower => {
+        HashicorpEventKind::Follower(_) => {
             leads = false;
             false
         }
@@ -277,11 +278,12 @@ impl HashicorpServerState {
                 });
             }
             HashicorpEventKind::Voters(voters) => facts.extend(self.configuration_fact(voters, draft)),
-            HashicorpEventKind::Follower => {
+            HashicorpEventKind::Follower(leader) => {
                 self.attempted_term = None;
                 let has_acted = std::mem::take(&mut self.has_acted);
                 let role = self.term.map(|term| LogFactKind::Role { role: ImportedRole::Follower, term });
                 facts.extend(role.or(has_acted.then(|| remark(ENTERING_FOLLOWER))));
+                facts.extend(leader.iter().map(|leader| remark(&format!("{UPDATING_LEADER}{leader}"))));
             }
             HashicorpEventKind::Candidate(term) => {
                 let now = term.and_then(|term| term.checked_sub(1));
@@ -300,6 +302,7 @@ impl HashicorpServerState {
             }
             HashicorpEventKind::Cause(words, _) => {
                 self.has_acted = true;
+                self.term = find_higher_term(words).and_then(|term| term.parse().ok()).or(self.term);
                 facts.push(remark(words));
             }
             HashicorpEventKind::StartsElection(term, id) => {

@@ -28,7 +28,8 @@ pub(super) struct HashicorpEvent {
 pub(super) enum HashicorpEventKind {
     /// The server starts, with these voters if it has a configuration.
     Start(Vec<String>),
-    Follower,
+    /// The server becomes a follower, of this leader if it knows one.
+    Follower(Option<String>),
     /// The server tries to win this term. Since 1.7 a PreVote comes first, so it may never enter the term.
     Candidate(Option<u64>),
     Leader,
@@ -54,7 +55,9 @@ pub(super) struct HashicorpLogLine<'a> {
 }
 
 /// The beginnings of relevant messages. The first letter is left out, because it was a capital up to 1.1.1.
-const BEGINNINGS: [&str; 19] = [
+const BEGINNINGS: [&str; 21] = [
+    "ewer term discovered",
+    "re-vote denied: found newer term",
     "ntering follower state",
     "ntering candidate state",
     "ntering leader state",
@@ -72,7 +75,7 @@ const BEGINNINGS: [&str; 19] = [
     "eer has newer term, stopping replication",
     "ost leadership because received a requestVote",
     "ew leader elected, stepping down",
-    "ejecting vote request ",
+    "ejecting vote ",
     "ejecting pre-vote request ",
 ];
 
@@ -104,6 +107,7 @@ fn split_at_sentence(line: &str) -> Option<(&str, &str, &str)> {
     }
 
     let old = line.find("Node at ").filter(|at| line[*at..].contains("] entering "));
+    let old = old.or_else(|| line.get(..line.find(" has newer term")?)?.rfind("peer "));
     let at = old.or_else(|| BEGINNINGS.iter().find_map(|words| line.find(words)?.checked_sub(1)))?;
     let (before, sentence) = line.split_at_checked(at)?;
     let before = before.trim_end().trim_end_matches(':');
@@ -125,7 +129,20 @@ fn is_raft(logger: &str) -> bool {
 fn modernise_message(text: &str) -> Option<String> {
     Some(if let Some([node, role, rest]) = match_pattern(text, "Node at {} entering {} state{}") {
         let term = rest.strip_prefix(" in term ").map(|term| format!(" term={term}")).unwrap_or_default();
-        format!("entering {} state: node=\"Node at {node}\"{term}", role.to_lowercase())
+        let leader = match_pattern(rest, " (Leader: {})").map(|[leader]| format!(" leader={leader}"));
+        let leader = leader.unwrap_or_default();
+        format!("entering {} state: node=\"Node at {node}\"{term}{leader}", role.to_lowercase())
+    } else if let Some([peer]) = match_pattern(text, "peer {} has newer term") {
+        format!("peer has newer term, stopping replication: peer=\"{peer}\"")
+    } else if let Some([_, from, leader]) =
+        match_pattern(text, "Rejecting vote {}from {} since we have a leader: {}")
+    {
+        format!("rejecting vote request since we have a leader: from={from} leader={leader}")
+    } else if let Some([_, from, what, own, theirs]) =
+        match_pattern(text, "Rejecting vote {}from {} since our last {} is greater ({}, {})")
+    {
+        let positions = format!("last-{what}=\"{own}\" last-candidate-{what}=\"{theirs}\"");
+        format!("rejecting vote request since our last {what} is greater: from={from} {positions}")
     } else if let Some([from, term, tally]) =
         match_pattern(text, "Vote granted from {} in term {}. Tally: {}")
     {
@@ -144,7 +161,11 @@ fn object(json: &str) -> Option<Map<String, Value>> {
 }
 
 fn fields_of(object: &Map<String, Value>) -> Vec<(String, String)> {
-    let text = |value: &Value| value.as_str().map_or_else(|| value.to_string(), String::from);
+    let text = |value: &Value| match (value["ID"].as_str(), value["Address"].as_str()) {
+        // Write a peer as the text format does.
+        (Some(id), Some(address)) => format!("{{{} {id} {address}}}", value["Suffrage"]),
+        _ => value.as_str().map_or_else(|| value.to_string(), String::from),
+    };
     object.iter().map(|(name, value)| (name.clone(), text(value))).collect()
 }
 
@@ -242,8 +263,13 @@ impl<'a> HashicorpLogLine<'a> {
 
     /// Returns the pairs of server ID and address in the line.
     pub(super) fn addresses(&self) -> Vec<(&str, &str)> {
-        let named =
-            [("from", "address"), ("leader-id", "leader-address"), ("last-leader-id", "last-leader-addr")];
+        let named = [
+            ("from", "address"),
+            ("leader-id", "leader-address"),
+            ("leader-id", "leader"),
+            ("last-leader-id", "last-leader-addr"),
+            ("server-id", "server-addr"),
+        ];
         let named = named.iter().filter_map(|(id, address)| self.field(id).zip(self.field(address)));
         let peers =
             ["peer", "target"].iter().filter_map(|name| match_pattern(self.field(name)?, "{{} {} {}}"));
@@ -251,14 +277,35 @@ impl<'a> HashicorpLogLine<'a> {
         named.chain(members).filter(|(id, address)| !id.is_empty() && names_host(address)).collect()
     }
 
-    /// Returns the message, with the peer that it concerns appended.
-    fn with_peer(&self) -> String {
-        let target =
-            self.field("peer").and_then(|peer| match_pattern(peer, "{{} {} {}}")).map(|[_, id, _]| id);
-        let named = ["last-leader-id", "last-leader-addr", "last-leader", "from", "candidate"];
-        let peer =
-            target.or_else(|| named.iter().find_map(|name| self.field(name).filter(|it| !it.is_empty())));
-        peer.map_or_else(|| self.sentence.clone(), |peer| format!("{}: peer={peer}", self.sentence))
+    /// Returns the first of these fields that has a value.
+    fn first_field(&self, names: &[&str]) -> Option<&str> {
+        names.iter().find_map(|name| self.field(name).filter(|value| !value.is_empty()))
+    }
+
+    fn leader(&self) -> Option<&str> {
+        self.first_field(&["leader-id", "leader-address", "leader"])
+    }
+
+    /// Returns the message that states a cause, followed by the servers, terms and log positions that it gives.
+    fn with_details(&self, cause: &KnownElectionCause) -> String {
+        let peer = self.first_field(&[
+            "peer",
+            "last-leader-id",
+            "last-leader-addr",
+            "last-leader",
+            "from",
+            "candidate",
+        ]);
+        let peer = peer.map(|peer| match_pattern(peer, "{{} {} {}}").map_or(peer, |[_, id, _]| id));
+        let term = self.field("term").filter(|_| cause.is_higher_term());
+        let positions = ["last-term", "last-candidate-term", "last-index", "last-candidate-index"];
+        let details = [("peer", peer), ("leader", self.leader()), ("term", term)]
+            .into_iter()
+            .chain(positions.map(|name| (name, self.field(name))));
+
+        let details: String =
+            details.filter_map(|(name, value)| Some(format!(" {name}={}", value?))).collect();
+        if details.is_empty() { self.sentence.clone() } else { format!("{}:{details}", self.sentence) }
     }
 
     /// Returns the line's event, or `None` if the line is irrelevant.
@@ -267,7 +314,7 @@ impl<'a> HashicorpLogLine<'a> {
         let kind = match self.sentence.as_str() {
             "initial configuration" => HashicorpEventKind::Start(self.voters()?),
             "updating configuration" => HashicorpEventKind::Voters(self.voters()?),
-            "entering follower state" => HashicorpEventKind::Follower,
+            "entering follower state" => HashicorpEventKind::Follower(self.leader().map(String::from)),
             "entering candidate state" => HashicorpEventKind::Candidate(term),
             "entering leader state" => HashicorpEventKind::Leader,
             "pre-vote successful, starting election" => HashicorpEventKind::StartsElection(term?, None),
@@ -277,7 +324,7 @@ impl<'a> HashicorpLogLine<'a> {
             "vote granted" => HashicorpEventKind::Vote(term?, self.field("from")?.into()),
             "election won" => HashicorpEventKind::Won(term),
             sentence => KnownElectionCause::from_log_message(sentence)
-                .map(|cause| HashicorpEventKind::Cause(self.with_peer(), cause))?,
+                .map(|cause| HashicorpEventKind::Cause(self.with_details(cause), cause))?,
         };
 
         let node = ["node", "follower", "leader"].into_iter().find_map(|name| self.field(name));

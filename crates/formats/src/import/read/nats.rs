@@ -8,7 +8,7 @@ use super::server_log_preprocessor::{
     FactSequencesByServer, PendingServerNames, ServerLogLine, ServerLogParser,
 };
 use crate::import::cluster_log::{ImportedRole, LogFactKind, ServerIndex};
-use crate::import::election_causes::KnownElectionCause;
+use crate::import::election_causes::{KnownElectionCause, find_higher_term};
 use crate::import::parsed_file_contents::{FactSequenceId, ImportedFileFacts, SkipReason};
 use crate::import::timestamps;
 use std::collections::HashMap;
@@ -63,7 +63,8 @@ impl ServerLogParser for NatsLogReader {
         }
 
         let strand = self.sequences.sequence_for(own, Some(group), at_us, draft);
-        let is_cut = is_open && message.matches('{').count() != message.matches('}').count();
+        let is_unbalanced = || message.matches('{').count() != message.matches('}').count();
+        let is_cut = is_open && (is_unbalanced() || KnownElectionCause::from_log_message(message).is_some());
         let facts = if is_cut {
             None
         } else {
@@ -155,6 +156,8 @@ impl NatsRaftGroup {
                 _ => (voter, LogFactKind::Refused { term, candidate: own }),
             }
         } else if KnownElectionCause::from_log_message(message).is_some() {
+            let higher = find_higher_term(message).and_then(|term| term.parse().ok());
+            self.reached = higher.map(|term| (term, true)).or(self.reached);
             (own, LogFactKind::Remark { text: message.into() })
         } else if let Some([_, _, index]) = match_pattern(message, "Installing snapshot of {} bytes [{}:{}]")
         {
