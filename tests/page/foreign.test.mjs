@@ -21,6 +21,20 @@ async function give(page, files) {
   await drawn(page);
 }
 
+test("a pasted log opens, and other text gets a message", async (t) => {
+  const page = await reuse(t);
+  await give(page, three("ovsdb/replaced"));
+  const paste = (text) => dialog(page).evaluate((target, text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", text);
+    target.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+  }, text);
+  await paste("good morning");
+  await dialog(page).getByText("The pasted text is not a Raft log").waitFor();
+  await paste("2026-03-09 09:00:01.000000 I | raft: a1 became leader at term 4");
+  await dialog(page).locator(".foreign-now", { hasText: "a1 becomes the leader of term 4" }).waitFor();
+});
+
 test("a server is chosen on the stage or in the list, and pointing at it lights it everywhere", async (t) => {
   const page = await reuse(t);
   await give(page, three("ovsdb/replaced"));

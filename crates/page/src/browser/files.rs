@@ -29,6 +29,12 @@ pub fn with_path(file: File) -> File {
     path.and_then(|path| File::new_with_blob_sequence(&Array::of1(&file), &path).ok()).unwrap_or(file)
 }
 
+/// Returns a file that exists only in memory.
+#[must_use]
+pub fn create_text_file(name: &str, text: &str) -> Option<File> {
+    File::new_with_str_sequence(&Array::of1(&text.into()), name).ok()
+}
+
 /// A property of an object. Looking it up by name keeps rare APIs out of the imports, which every visitor loads first.
 pub fn get_property(object: &JsValue, name: &str) -> JsValue {
     Reflect::get(object, &name.into()).unwrap_or_default()

@@ -65,6 +65,20 @@ pub fn classify_text(head: &[u8], text: Result<String, String>) -> OpenedFileKin
     }
 }
 
+/// Whether the Import screen can read a text, or can name the system that wrote it.
+pub fn is_importable(text: &str) -> bool {
+    let head = &text.as_bytes()[..text.len().min(import::PREVIEW)];
+    import::is_supported(head)
+        || import::history::is_history(text)
+        || import::unsupported_log_hint(head).is_some()
+}
+
+/// Whether a text has the form of a server's log. The readers also accept prose that merely quotes a message.
+pub fn is_server_log(text: &str) -> bool {
+    use DetectedFileType::{EtcdLog, Hashicorp, Nats};
+    matches!(file_type::recognise(text), EtcdLog | Hashicorp | Nats)
+}
+
 /// What the page shows when the files arrive.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum FileDropContext {

@@ -1,15 +1,19 @@
-//! Opens the links, states and scripts that are pasted onto the page.
+//! Opens the links, states, scripts and logs that are pasted onto the page.
 
-use crate::browser::dom;
+use super::file_opening::open_files;
+use super::file_routing::{is_importable, is_server_log};
 use crate::browser::event_listeners::listen;
+use crate::browser::{dom, files};
 use crate::commands;
 use crate::panels::state_shorthand_editor::{is_state, paste_state};
 use crate::runs::{address_bar, saved_runs};
+use crate::screens;
 use crate::state::page_handle::PageHandle;
 use crate::state::page_state::PageDisplayMode;
 use crate::state::run_store::NoticeKind;
+use crate::state::setup::screen_route::ScreenRoute;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::what_if::{editing, start};
+use wavetank_learn::learn::what_if::editing;
 use wavetank_sim::timeline::link::is_link;
 use web_sys::ClipboardEvent;
 use yew::prelude::*;
@@ -28,7 +32,14 @@ fn paste(page: &PageHandle, event: &ClipboardEvent) {
     let is_script = || editing::is_script(&text) && (editing::has_verbs(&text) || !is_state(&text));
     let explores = page.screen.is_explore() && page.layout == PageDisplayMode::Workbench;
 
-    if dom::closest(event, "input, textarea, select, dialog, [contenteditable]").is_some() {
+    let is_in_field = dom::closest(event, "input, textarea, [contenteditable]").is_some();
+
+    if page.screen == ScreenRoute::Import && !is_in_field {
+        match is_importable(&text) {
+            true => open_log(page, &text),
+            false => screens::import::report(page, say!("foreign-page-not-a-log").into()),
+        }
+    } else if is_in_field || dom::closest(event, "select, dialog").is_some() {
         // A field for one command would join the lines into one value.
         let takes_command = explores && dom::closest(event, ".ask, .console").is_some();
         if takes_command && text.trim().contains('\n') && is_script() {
@@ -40,10 +51,18 @@ fn paste(page: &PageHandle, event: &ClipboardEvent) {
         if address_bar::open_link(&run_store, &text) {
             saved_runs::put_setup_in_address(&run_store);
         }
+    } else if explores && is_server_log(&text) {
+        open_log(page, &text);
     } else if explores && is_script() {
         commands::open_script(page, &text, None);
     } else if !paste_state(page, &text) && explores && editing::is_prose(&text) {
-        commands::open_script(page, &start::sample(), None);
-        page.run_store().notify(NoticeKind::Note, say!("what-if-prose"));
+        page.run_store().notify(NoticeKind::Note, say!("paste-prose"));
     }
+}
+
+fn open_log(page: &PageHandle, text: &str) {
+    // A selection usually stops before the line break, without which its last line would count as cut off.
+    let text = format!("{}\n", text.trim_end());
+    let file = files::create_text_file(&say!("foreign-page-pasted").to_string(), &text);
+    open_files(page, Vec::from_iter(file));
 }

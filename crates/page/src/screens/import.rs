@@ -46,6 +46,11 @@ pub fn open(page: &PageHandle, tasks: Vec<ImportTask<File>>, messages: Vec<(Noti
     page.show(ScreenRoute::Import);
 }
 
+/// Shows an error above whatever is open.
+pub fn report(page: &PageHandle, error: String) {
+    page.store::<ImportScreenStore<File>>().update(|store| store.messages = vec![(NoticeKind::Error, error)]);
+}
+
 /// Runs the store's tasks while the screen is open, and empties the store afterwards.
 #[hook]
 fn use_import(page: &PageHandle) -> StoreRef<ImportScreenStore<File>> {

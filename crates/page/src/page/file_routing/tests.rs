@@ -40,6 +40,22 @@ fn a_file_is_classified_by_its_name_and_contents() {
     assert_eq!(classify("a", long_log.as_bytes()), History);
 }
 
+#[test]
+fn a_pasted_log_is_told_from_other_text() {
+    let etcd = r#"{"level":"info","ts":"2024-03-01T10:00:00.100Z","logger":"raft","caller":"etcdserver/zap_raft.go:77","msg":"b2 [logterm: 8, index: 400] sent MsgPreVote request to a1 at term 9"}"#;
+    let consul = "2017/05/04 09:10:03 [WARN] raft: Heartbeat timeout reached, starting election";
+    for (text, importable, server_log) in [
+        (etcd, true, true),
+        (consul, true, true),
+        ("{:process 0, :type :invoke, :f :write, :value 1}", true, false),
+        ("Was the election won by S1?", true, false),
+        ("S1:L2 12 / S2:F2 1", false, false),
+        ("", false, false),
+    ] {
+        assert_eq!((is_importable(text), is_server_log(text)), (importable, server_log), "{text}");
+    }
+}
+
 fn random_files(random: &mut Xoshiro256PlusPlus) -> Vec<(String, OpenedFileKind)> {
     let choices = [
         ("work.json", Submission),
