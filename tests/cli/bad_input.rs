@@ -36,6 +36,7 @@ const TABLE: &[(&str, &[&str])] = &[
     ("run @truncated.json", &["This Wavetank run is incomplete", "EOF", "line"]),
     ("run @picture.png", &["binary data, not a text file"]),
     ("run @huge.json", &["longer than 33554432 bytes", "right file"]),
+    ("lesson check @huge.json", &["longer than 100000 bytes, which is the limit", "split it"]),
     ("run @newer.json", &["has format 9", "only up to format 1", "later one"]),
     ("run @meaning.json", &["simulates differently", "semantics 9", "this wavetank has 2", "later one"]),
     ("run @zero.json", &["use format 0, which never existed"]),
