@@ -1,5 +1,6 @@
 //! Sentences, answers and the layout of pictures.
 
+mod hindrances;
 mod proof;
 mod rare_sentences;
 mod sentences;

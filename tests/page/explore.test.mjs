@@ -142,7 +142,7 @@ test("the picture marks the servers and the cells that the caption is about", as
   await call(page, "play");
   await playTo("appends y = 2");
   assert.deepEqual(await readMarks(), ["S2", "S2:2"]);
-  await playTo("store");
+  await playTo("add y = 2 to their logs");
   assert.deepEqual(await readMarks(), ["S1,S3,S4,S5", "S1:2,S3:2,S4:2,S5:2"]);
   await playTo("commits y = 2");
   const [leader, cells] = await readMarks();

@@ -62,13 +62,13 @@ fn an_election_and_a_write_read_as_a_lecturer_would_label_them() {
     assert_eq!(
         read(&MessageChart::new(&run, run.events(), WIDE)),
         "times out, RequestVote, votes, votes, leader of term 1, heartbeat, follows S1, follows S1, x = 1, appends x = 1, \
-         AppendEntries, stores x = 1, stores x = 1, commits x = 1, x = 1 ✓, leaderCommit 1, applies x = 1, applies x = 1"
+         AppendEntries, adds x = 1, adds x = 1, commits x = 1, x = 1 ✓, leaderCommit 1, applies x = 1, applies x = 1"
     );
     assert_eq!(count_arrows(&run, WIDE), 14);
     assert!(count_arrows(&run, ChartOptions { shows_heartbeats: true, ..WIDE }) > 2 * 14);
     assert!(
         !read(&MessageChart::new(&run, run.events(), ChartOptions { is_exercise: true, ..WIDE }))
-            .contains("stores")
+            .contains("adds")
     );
 }
 
@@ -203,7 +203,7 @@ fn the_pages_together_show_every_election_won_and_their_words_are_true() {
                 let is_true = match verb {
                     "leader" => now.is_leader() && rest == format!("of term {}", now.term()),
                     "votes" => now.voted_for().is_some_and(|vote| vote != now.id()),
-                    "stores" | "appends" | "overwrites" => names(rest, [now, before], now.log().last_index()),
+                    "adds" | "appends" | "overwrites" => names(rest, [now, before], now.log().last_index()),
                     "commits" => now.is_leader() && names(rest, [now, before], now.commit()),
                     "applies" => {
                         now.applied() > before.applied() && names(rest, [now, before], now.applied())

@@ -3,6 +3,7 @@
 
 mod endings;
 mod guests;
+mod hindrances;
 mod judge;
 mod rounds;
 
@@ -128,6 +129,9 @@ fn check_run(
         {
             faults.push(format!("{place}, {:?}: {name} is untrue: {told:?}", event.id));
         }
+        if let Err(fault) = judge::check_event(event, run) {
+            faults.push(format!("{place}, {:?}: {fault}", event.id));
+        }
         due.extend(must_be_told(run, event, before).then_some(event.id));
         narrator.follow_from(run, 0);
         let Some(round) = narrator.rounds().last().filter(|it| !said.contains_key(&it.last().id)) else {
@@ -150,6 +154,9 @@ fn check_run(
             faults.push(format!("{place}: several servers have the sentence of one: {text}"));
         }
         let judge = Judge { run, round, before, in_move: None };
+        if let Some(omission) = judge.find_omission(&line.sentence.text.to_string()) {
+            faults.push(format!("{place}, {:?}: {omission} is left out: {}", event.id, line.sentence));
+        }
         for message in line.words.iter().filter(|it| !own.contains(it)) {
             if let Err(name) = judge.check(message, &mut judged) {
                 faults.push(format!(
@@ -180,7 +187,8 @@ fn check_run(
 #[test]
 fn each_change_belongs_to_one_line_whose_sentences_are_true() {
     let stormy = (0..seeds(1000)).map(|seed| sample(seed, UNTIL_US, Rules::ALL_ON));
-    let plans = stormy.chain((0..seeds(500)).map(endings::sample)).chain(RARE_SCENES.map(script_plan));
+    let staged = (0..seeds(500)).flat_map(|seed| [endings::sample(seed), hindrances::sample(seed)]);
+    let plans = stormy.chain(staged).chain(RARE_SCENES.map(script_plan));
     let mut faults = Vec::new();
     let mut judged: BTreeSet<_> = plans.flat_map(|plan| check(plan, &mut faults)).collect();
     for seed in 0..seeds(300) {

@@ -123,6 +123,8 @@ pub enum RunQuestion {
     Safe(LogEntryRef),
     /// Why was the entry at this index deleted?
     Erased(LogEntryRef),
+    /// Why is the request at this index committed more than once?
+    Repeated(Index),
     /// What does this client know about its last request?
     Client(ClientId),
     /// Who led this term, or why did nobody?
@@ -176,6 +178,7 @@ impl QuestionAtEvent {
             RunQuestion::Committed(slot) => entries::explain_commitment(view, slot),
             RunQuestion::Safe(slot) => entry_safety::explain_safety(view, slot),
             RunQuestion::Erased(slot) => entries::explain_deletion(view, slot),
+            RunQuestion::Repeated(index) => clients::explain_repetition(view, index),
             RunQuestion::Client(client) => clients::explain_last_request(view, client),
             RunQuestion::Term(term) => elections::explain_term(view, term),
             RunQuestion::WhatIf(message, fate) => what_if::what_if(view, message, fate),
@@ -214,6 +217,7 @@ impl QuestionAtEvent {
                 say!("ask-erased-at", index, server)
             }
             RunQuestion::Erased(slot) => say!("ask-erased", index = slot.index),
+            RunQuestion::Repeated(index) => say!("ask-repeated", index),
             RunQuestion::Client(client) => say!("ask-client", client),
             RunQuestion::Term(term) => say!("ask-term", term, led = run.checker().leader_of(term).is_some()),
             RunQuestion::WhatIf(_, fate) => say!("ask-what-if", fate = fate.name()),
@@ -252,6 +256,7 @@ impl RunQuestion {
             RunQuestion::Committed(_) => "committed",
             RunQuestion::Safe(_) => "safe",
             RunQuestion::Erased(_) => "erased",
+            RunQuestion::Repeated(_) => "repeated",
             RunQuestion::Client(_) => "client",
             RunQuestion::Term(_) => "term",
             RunQuestion::WhatIf(..) => "whatIf",

@@ -399,17 +399,17 @@ deed-appended = { $sent ->
     [yes] { $server } appends { $command } to its log as entry { $index }. It sends the entry to { $to }
    *[no] { $server } appends { $command } to its log as entry { $index }
 }
-deed-index-asked = { $how ->
-    [deposed] { $follower } asks { $leader } for a ReadIndex in term { $term }, which is higher than { $leader }'s term, so { $leader } becomes a follower
-    [notLeader] { $follower } asks { $leader } for a ReadIndex, but { $leader } is not the leader for term { $term }
-    [waits] { $follower } asks { $leader } for a ReadIndex. The reply has to wait until { $leader } has committed an entry from its own term
-   *[noted] { $follower } asks { $leader } for a ReadIndex. { $leader } records commitIndex { $commit } and checks that it is still the leader
+deed-index-asked = { $leader } receives { $follower }'s ReadIndex request. { $how ->
+    [deposed] The request's term { $term } is higher than its own, so { $leader } becomes a follower
+    [notLeader] However, { $leader } is not the leader for term { $term }
+    [waits] The reply has to wait until { $leader } has committed an entry from its own term
+   *[noted] It records commitIndex { $commit } and checks that it is still the leader
 }
 deed-index-came = { $how ->
-    [answers] { $leader } confirms ReadIndex { $index }. { $follower } has applied its log that far and answers the read
-    [waits] { $leader } confirms ReadIndex { $index }. { $follower } has applied its log only up to entry { $applied }, so it cannot answer the read yet
+    [answers] { $follower } receives ReadIndex { $index } from { $leader }. It has applied its log that far and answers the read
+    [waits] { $follower } receives ReadIndex { $index } from { $leader }. It has applied its log only up to entry { $applied }, so it cannot answer the read yet
     [late] { $follower } receives ReadIndex { $index } from { $leader } but no longer needs it
-   *[none] { $leader } has no ReadIndex for { $follower } because it is not the leader for term { $term }
+   *[none] { $follower } gets no ReadIndex because { $leader } was not the leader for term { $term }
 }
 deed-read = { $how ->
     [lease] { $server } answers { $client }'s read immediately. It holds a lease, so it doesn't have to check that it is still the leader
@@ -419,19 +419,20 @@ deed-read = { $how ->
     [noLease] { $server } has no valid lease. It records commitIndex { $commit } for { $client }'s { $request } and checks with { $to } that it is still the leader
    *[round] { $server } records commitIndex { $commit } for { $client }'s { $request } and checks with { $to } that it is still the leader
 }
-deed-answered = { $how ->
-    [done] { $server } tells { $client } that { $command } succeeded
-    [nothing] { $server } answers { $client }'s { $command }: there is no value
-   *[other] { $server } answers { $client }'s { $command } with { $output }
+# A reply is told as arriving, because its sender may have crashed in the meantime.
+deed-answered = { $server }'s reply reaches { $client }: { $how ->
+    [done] { $command } succeeded
+    [nothing] { $command } found no value
+   *[other] { $command } returned { $output }
 }
-deed-answered-ended = { $server } tells { $client } that its session has expired
-deed-answered-last = { $server } replies to { $client }, which does not try again
+deed-answered-ended = { $server }'s reply reaches { $client }: the session has expired
+deed-answered-last = { $server }'s reply reaches { $client }, which does not try again
 deed-answered-late = { $server }'s reply reaches { $client }, which is no longer waiting for it
-deed-told-leader = { $server } tells { $client } that { $leader } is the leader. { $client } now asks { $next }
-deed-told-wait = { $server } tells { $client } that it is not the leader. { $client } waits briefly before it tries again
-deed-told-erased = { $server } tells { $client } that another entry has replaced its command in the log. { $client } will send the command again
-deed-told-session-ended = { $server } tells { $client } that its session has expired. { $client } asks { $next } for a new one
-deed-told-session = { $server } has opened a session for { $client }, which now sends its command to { $next }
+deed-told-leader = { $server }'s reply reaches { $client }: { $leader } is the leader. { $client } now asks { $next }
+deed-told-wait = { $server }'s reply reaches { $client }: it was not the leader. { $client } waits briefly before it tries again
+deed-told-erased = { $server }'s reply reaches { $client }. Another entry has replaced the command in the log, so { $client } will send it again
+deed-told-session-ended = { $server }'s reply reaches { $client }: the session has expired. { $client } asks { $next } for a new one
+deed-told-session = { $server }'s reply reaches { $client }: the session is open. { $client } now sends its command to { $next }
 deed-outcome = { $outcome ->
     [done] { $client }'s { $command } returned { $output }
     [failed] { $client }'s request { $command } has failed. It was not executed and never will be

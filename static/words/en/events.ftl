@@ -7,6 +7,7 @@ event-more = { $first }. { $next }
 # $does is a clause. The first of an event follows the server's name, and each further one is a sentence of its own.
 event-does = { $server } { $does }
 event-does-too = It { $does }
+event-sent-before-crash = { $server } sent the message before it crashed
 event-waits-for-disk = { $server }'s messages have to wait for its slow disk
 # Stands behind everything else. $rule is the title of a rule.
 event-rule-off = A rule is off here: { $rule }
@@ -200,7 +201,7 @@ event-log-too-short = { $last ->
 event-other-term = its entry { $prev } is from term { $own }, not { $leaders }. The request has prevLogIndex { $prev } and prevLogTerm { $leaders }
 
 event-heartbeat-answered = { $leader } receives { $follower }'s reply to its heartbeat
-event-log-matches = { $follower } acknowledges that its log matches { $leader }'s up to entry { $upto }
+event-log-matches = { $leader } learns that { $follower }'s log matches its own up to entry { $upto }
 event-acknowledged = { $leader } receives { $follower }'s acknowledgement of { $entries }
 event-log-differs = { $lowered ->
     [yes] { $follower } rejected { $leader }'s AppendEntries, so { $leader } lowers nextIndex for { $follower } and tries again
@@ -225,7 +226,7 @@ event-commits-somehow = { $leader } commits { $entries }
 # Stands for $entries where the command is known.
 event-command-at = { $command } (entry { $index })
 event-commits-early = { $leader } commits { $entries } before it knows that a majority has a copy
-event-commits-no-old-term = { $leader } commits nothing yet, although { $follower } acknowledges the log up to entry { $upto }. The last entry with enough copies is from term { $old }, not from the current term { $term }
+event-commits-no-old-term = { $leader } commits nothing yet, although { $follower } has acknowledged the log up to entry { $upto }. The last entry with enough copies is from term { $old }, not from the current term { $term }
 
 ## Snapshots
 
@@ -243,12 +244,12 @@ event-log-under-snapshot = { $log ->
 }
 
 event-snapshot-installed = { $sends ->
-    [yes] { $follower } acknowledges that it has everything in { $leader }'s snapshot, up to entry { $upto }. { $leader } then sends the entries after the snapshot
-   *[other] { $follower } acknowledges that it has everything in { $leader }'s snapshot, up to entry { $upto }
+    [yes] { $leader } learns that { $follower } has the whole snapshot, up to entry { $upto }. { $leader } then sends the entries after the snapshot
+   *[other] { $leader } learns that { $follower } has the whole snapshot, up to entry { $upto }
 }
 event-snapshot-wanted = { $sends ->
-    [yes] { $follower } needs the snapshot from byte { $byte } on, so { $leader } sends the chunk that starts there
-    [no] { $follower } asks for the snapshot from byte { $byte } on, but { $leader } is no longer waiting for this reply
+    [yes] { $leader } learns that { $follower } needs the snapshot from byte { $byte } on. It sends the chunk that starts there
+    [no] { $follower } asked for the snapshot from byte { $byte } on, but { $leader } is no longer waiting for this reply
    *[unknown] { $leader } learns that { $follower } needs the snapshot from byte { $byte } on
 }
 event-takes-snapshot = { $server } takes a snapshot up to entry { $upto } and writes it to disk
@@ -383,6 +384,7 @@ situation-not-connected = No server can reach a majority: { $leads ->
     [yes] nothing can be committed
    *[no] no leader can be elected
 }
+situation-all-lost = The network loses every message
 situation-needs = { $joint ->
     [yes] Joint consensus needs a majority of both the old and the new voters
    *[no] It takes { $enough } to make a majority

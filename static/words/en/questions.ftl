@@ -42,6 +42,7 @@ ask-safe = { $server ->
 }
 ask-erased = Was entry { $index } deleted from a log, and why?
 ask-erased-at = Why did { $server } lose entry { $index }?
+ask-repeated = Why is the request in entry { $index } committed more than once?
 ask-client = What does { $client } know about its last request?
 ask-term = { $led ->
     [yes] Who was leader in term { $term }?
@@ -309,6 +310,7 @@ answer-does-not-know = { $up ->
     [yes] { $server } doesn't know that yet because its commitIndex is only { $commit }.
    *[no] { $server } is down, and its commitIndex was only in memory.
 }
+answer-leader-finds-out = commitIndex is not kept on disk, and a new leader finds out what is committed only by committing an entry from its own term (§8).
 answer-other-committed = { $server ->
     [none] Entry { $index } from term { $own } is not committed.
    *[other] { $server }'s entry { $index } is from term { $own } and is not committed.
@@ -318,7 +320,7 @@ answer-not-in-leaders-log = { $server }'s entry { $index } is from term { $own }
     [yes] has a different entry at that index, from term { $other }. This means that { $leader } cannot commit { $server }'s entry, and { $server } will delete that entry if it accepts the leader's entry.
    *[no] doesn't have an entry at that index, so it cannot commit { $server }'s entry. { $server } will delete the entry if it accepts a conflicting entry at or before that index.
 }
-answer-too-few-copies = The entry is stored only on { $copies }, and committing it takes { $needed }.
+answer-too-few-copies = The entry has reached only { $copies }, and committing it takes { $needed }.
 answer-left-over = Heartbeats alone do not delete the entry (§5.3). { $never ->
     [yes] It can never be committed because it would have to follow committed entry { $index }, which is from a higher term (term { $term }).
    *[no] It can be committed only if a server that has it is elected first.
@@ -384,6 +386,13 @@ answer-client-knows = { $outcome ->
     [failed] After { $after }, { $client } learned that { $op } was not carried out and never will be.
    *[unknown] { $client } gave up after { $after } and doesn't know whether { $op } was carried out, because a server may have accepted the request even though no reply arrived.
 }
+answer-gave-up-because = This is what stood in the way at that moment: { $why }.
+answer-stale-read = The value is stale because { $newer } was already committed when the read began.
+answer-repeated = { $client }'s request { $request } is committed as entries { $copies }. A client that gets no reply can't tell whether its request was committed, so it sends the request again, and the leader appends it again. { $has_session ->
+    [yes] The servers remember the last request of each session, so they apply only the first copy (§8).
+   *[no] Without a session check, the servers can't tell a copy from a new request, so they apply every copy (§8).
+}
+answer-not-repeated = Entry { $index } doesn't hold a request that is committed more than once.
 answer-command-in-log = { $committed ->
     [yes] The command is entry { $index } on { $servers }, and it is committed.
    *[no] The command is entry { $index } on { $servers }, and it is not committed.
@@ -396,6 +405,15 @@ answer-manual = In manual mode, time stands still and nothing happens by itself.
 answer-progress = Yes. { $leader } is the leader for term { $term } and can count on a majority ({ $reached }), so new entries can be committed.
 answer-leader-paused = Not at the moment. { $leader } is the leader for term { $term }, but it is paused.
 answer-no-quorum = Not at the moment. { $leader } is the leader for term { $term } and needs { $needed } to commit an entry, but it isn't getting replies from { $missing }.
+answer-disks-stalled = Not at the moment. { $leader } is the leader for term { $term } and needs { $needed } to store an entry, but { $count ->
+    [one] { $servers }'s disk is stalled.
+   *[other] the disks of { $servers } are stalled.
+}
+answer-slow-disk = { $server }'s disk is too slow: a vote has to be on disk before it is sent, so elections can time out first.
+answer-dead-end = { $count ->
+    [one] { $servers } has lost its disk and can't return because it has forgotten its votes and entries.
+   *[other] { $servers } have lost their disks and can't return because they have forgotten their votes and entries.
+} Replacing a server is a membership change, which needs a majority too.
 answer-leader-outdated = Not at the moment. { $leader } is still the leader for term { $term }, but { $later } { $one ->
     [yes] is
    *[no] are

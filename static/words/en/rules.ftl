@@ -621,12 +621,16 @@ why-absent = { $why ->
     [down] { $server } (down)
     [paused] { $server } (paused)
     [unheard] { $server } (it receives the requests, but its replies are cut off)
+    [lost] { $server } (its link loses every message)
+    [writing] { $server } (still writing to disk)
    *[cut] { $server } (cut off)
 }
 why-all-absent = { $why ->
     [down] { $servers }, which are down
     [paused] { $servers }, which are paused
     [unheard] { $servers }, which receive the leader's requests and heartbeats but whose replies are cut off
+    [lost] { $servers }, whose links lose every message
+    [writing] { $servers }, which are still writing to disk
    *[cut] { $servers }, which are cut off
 }
 why-learners = Non-voting members do not count: { $learners } (D4.2.1).

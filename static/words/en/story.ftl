@@ -63,12 +63,17 @@ story-old-leader = { $count ->
    *[other] { $servers } reject
 } { $leader }'s message: term { $term } is over
 
-## Replication. The next six are clauses, which follow the names of the servers.
+## Replication. The next seven are clauses, which follow the names of the servers.
 
+# Only for entries that are on disk. While time runs, a server first "adds" them.
 story-stores = { $count ->
     [one] stores
    *[other] store
 } { $entries }
+story-adds = { $count ->
+    [one] adds { $entries } to its log
+   *[other] add { $entries } to their logs
+}
 story-writes-slowly = { $count ->
     [one] gets { $entries } but has to wait for its slow disk
    *[other] get { $entries } but have to wait for their slow disks
@@ -134,6 +139,10 @@ story-never-committed = { $count ->
     [one] The old entry was never committed, so Raft allows this
    *[other] The old entries were never committed, so Raft allows this
 }
+story-waits-for-disk = { $count ->
+    [one] { $servers } has to wait for its slow disk before it can reply
+   *[other] { $servers } have to wait for their slow disks before they can reply
+}
 story-resends = { $leader } resends entries with each heartbeat until they are acknowledged
 story-configuration = { $joint ->
     [yes] From now on, each decision needs a majority of both the old and the new voters
@@ -177,6 +186,14 @@ story-no-value = { $client } gives up on { $command }
 story-no-value-why = For a safe read, a leader must hear from a majority and have committed an entry from its own term
 story-failed = { $client } gives up on { $command }: it did not take effect
 story-unknown = { $client } gives up on { $command }: the outcome is unknown
+story-server-stopped = { $up ->
+    [yes] { $server } is paused
+   *[no] { $server } is down
+}
+story-request-lost = A message between the client and { $server } was lost
+story-no-one-leads = No running server is the leader
+story-leader-unreachable = The client can't reach the leader, { $leader }
+story-leader-isolated = The leader { $leader } is in touch with only { $share }
 story-unknown-why = Without an answer, a client cannot tell whether its write has taken effect or ever will
 
 ## Endings: what a scene has achieved
@@ -266,6 +283,11 @@ story-outside = { $count ->
     [one] { $servers } is not a member of the cluster, so it gets
    *[other] { $servers } are not members of the cluster, so they get
 } no new entries
+story-unsaved = { $count ->
+    [one] { $leader } cannot commit: { $servers } is still writing to disk
+   *[other] { $leader } cannot commit: { $servers } are still writing to disk
+}
+story-needs-disks = An entry counts towards a majority only once it is on disk
 story-delayed = { $count ->
     [0] { $leader } is still waiting for acknowledgements
     [one] { $servers } is behind { $leader }

@@ -57,7 +57,7 @@ chart-undrawn = { $count ->
 }
 chart-log = { $what ->
     [appends] appends
-    [stores] stores
+    [adds] adds
     [overwrites] overwrites with
     [commits] commits
    *[applies] applies

@@ -389,17 +389,17 @@ deed-appended = { $sent ->
     [yes] { $server } 把 { $command } 追加到日志，作为条目 { $index }。它把该条目发送给 { $to }
    *[no] { $server } 把 { $command } 追加到日志，作为条目 { $index }
 }
-deed-index-asked = { $how ->
-    [deposed] { $follower } 在任期 { $term } 中向 { $leader } 请求 ReadIndex，该任期高于 { $leader } 的任期，因此 { $leader } 变为跟随者
-    [notLeader] { $follower } 向 { $leader } 请求 ReadIndex，但 { $leader } 不是任期 { $term } 的领导者
-    [waits] { $follower } 向 { $leader } 请求 ReadIndex，这要等到 { $leader } 提交自己任期内的条目
-   *[noted] { $follower } 向 { $leader } 请求 ReadIndex。{ $leader } 记下 commitIndex { $commit }，并检查自己是否仍是领导者
+deed-index-asked = { $leader } 收到 { $follower } 的 ReadIndex 请求。{ $how ->
+    [deposed] 请求的任期 { $term } 高于它自己的任期，因此 { $leader } 变为跟随者
+    [notLeader] 但 { $leader } 不是任期 { $term } 的领导者
+    [waits] 回复要等到 { $leader } 提交自己任期内的条目
+   *[noted] 它记下 commitIndex { $commit }，并检查自己是否仍是领导者
 }
 deed-index-came = { $how ->
-    [answers] { $leader } 确认 ReadIndex { $index }。{ $follower } 的日志已应用到该处，因此回答读请求
-    [waits] { $leader } 确认 ReadIndex { $index }。{ $follower } 的日志只应用到条目 { $applied }，因此还不能回答读请求
+    [answers] { $follower } 收到 { $leader } 的 ReadIndex { $index }。它的日志已应用到该处，因此回答读请求
+    [waits] { $follower } 收到 { $leader } 的 ReadIndex { $index }。它的日志只应用到条目 { $applied }，因此还不能回答读请求
     [late] { $follower } 收到 { $leader } 的 ReadIndex { $index }，但已不再需要它
-   *[none] { $leader } 没有可以给 { $follower } 的 ReadIndex，因为它不是任期 { $term } 的领导者
+   *[none] { $follower } 没有得到 ReadIndex，因为 { $leader } 当时不是任期 { $term } 的领导者
 }
 deed-read = { $how ->
     [lease] { $server } 持有租约，不确认自己是否仍是领导者，就立即回答 { $client } 的读请求
@@ -409,19 +409,19 @@ deed-read = { $how ->
     [noLease] { $server } 没有有效的租约。它记下 commitIndex { $commit }，用于 { $client } 的{ $request }，并向 { $to } 确认自己仍是领导者
    *[round] { $server } 记下 commitIndex { $commit }，用于 { $client } 的{ $request }，并向 { $to } 确认自己仍是领导者
 }
-deed-answered = { $how ->
-    [done] { $server } 告诉 { $client }：{ $command } 已成功
-    [nothing] { $server } 答复 { $client } 的 { $command }：没有值
-   *[other] { $server } 以{ $output }答复 { $client } 的 { $command }
+deed-answered = { $server } 的答复到达 { $client }：{ $how ->
+    [done] { $command } 已成功
+    [nothing] { $command } 没有读到值
+   *[other] { $command } 返回{ $output }
 }
-deed-answered-ended = { $server } 告诉 { $client } 它的会话已过期
-deed-answered-last = { $server } 答复 { $client }，后者不再重试
+deed-answered-ended = { $server } 的答复到达 { $client }：会话已过期
+deed-answered-last = { $server } 的答复到达 { $client }，后者不再重试
 deed-answered-late = { $server } 的答复到达 { $client }，但后者已不再等待它
-deed-told-leader = { $server } 告诉 { $client } 领导者是 { $leader }。{ $client } 接下来询问 { $next }
-deed-told-wait = { $server } 告诉 { $client } 自己不是领导者。{ $client } 稍等片刻后重试
-deed-told-erased = { $server } 告诉 { $client } 它的命令在日志中已被另一个条目取代。{ $client } 会重新发送
-deed-told-session-ended = { $server } 告诉 { $client } 它的会话已过期。{ $client } 向 { $next } 请求新的会话
-deed-told-session = { $server } 为 { $client } 打开了会话，后者接下来把命令发送给 { $next }
+deed-told-leader = { $server } 的答复到达 { $client }：领导者是 { $leader }。{ $client } 接下来询问 { $next }
+deed-told-wait = { $server } 的答复到达 { $client }：它当时不是领导者。{ $client } 稍等片刻后重试
+deed-told-erased = { $server } 的答复到达 { $client }。命令在日志中已被另一个条目取代，所以 { $client } 会重新发送
+deed-told-session-ended = { $server } 的答复到达 { $client }：会话已过期。{ $client } 向 { $next } 请求新的会话
+deed-told-session = { $server } 的答复到达 { $client }：会话已打开。{ $client } 接下来把命令发送给 { $next }
 deed-outcome = { $outcome ->
     [done] { $client } 的 { $command } 返回了{ $output }
     [failed] { $client } 的请求 { $command } 失败。它没有执行，以后也不会执行

@@ -3,6 +3,7 @@
 event-more = { $first }。{ $next }
 event-does = { $server } { $does }
 event-does-too = 它{ $does }
+event-sent-before-crash = 这条消息是 { $server } 在崩溃之前发出的
 event-waits-for-disk = { $server } 的磁盘很慢，它的消息要等写盘完成
 event-rule-off = 这里有一条规则已停用：{ $rule }
 event-bare = 发生了某件事，但没有已知的细节
@@ -173,7 +174,7 @@ event-log-too-short = { $last ->
 event-other-term = 它的条目 { $prev } 来自任期 { $own }，而不是任期 { $leaders }。请求的 prevLogIndex 为 { $prev }，prevLogTerm 为 { $leaders }
 
 event-heartbeat-answered = { $leader } 收到 { $follower } 对心跳的回复
-event-log-matches = { $follower } 向 { $leader } 确认两者的日志到条目 { $upto } 为止一致
+event-log-matches = { $leader } 得知 { $follower } 的日志到条目 { $upto } 为止与自己的一致
 event-acknowledged = { $leader } 收到 { $follower } 对{ $entries } 的确认
 event-log-differs = { $lowered ->
     [yes] { $follower } 拒绝了 { $leader } 的 AppendEntries，所以 { $leader } 调低 { $follower } 的 nextIndex 并重试
@@ -214,12 +215,12 @@ event-log-under-snapshot = { $log ->
 }
 
 event-snapshot-installed = { $sends ->
-    [yes] { $follower } 确认已拥有 { $leader } 到条目 { $upto } 为止的快照中的全部内容。{ $leader } 继续发送其后的内容
-   *[other] { $follower } 确认已拥有 { $leader } 到条目 { $upto } 为止的快照中的全部内容
+    [yes] { $leader } 得知 { $follower } 已拥有到条目 { $upto } 为止的整个快照。{ $leader } 继续发送其后的内容
+   *[other] { $leader } 得知 { $follower } 已拥有到条目 { $upto } 为止的整个快照
 }
 event-snapshot-wanted = { $sends ->
-    [yes] { $follower } 需要从第 { $byte } 字节开始的快照，所以 { $leader } 发送从该处开始的分块
-    [no] { $follower } 请求从第 { $byte } 字节开始的快照，但 { $leader } 已不再等待这条回复
+    [yes] { $leader } 得知 { $follower } 需要从第 { $byte } 字节开始的快照。它发送从该处开始的分块
+    [no] { $follower } 曾请求从第 { $byte } 字节开始的快照，但 { $leader } 已不再等待这条回复
    *[unknown] { $leader } 得知 { $follower } 需要从第 { $byte } 字节开始的快照
 }
 event-takes-snapshot = { $server } 生成到条目 { $upto } 为止的快照，并写入磁盘
@@ -348,6 +349,7 @@ situation-not-connected = 没有服务器能联系到多数派：{ $leads ->
     [yes] 无法提交任何条目
    *[no] 无法选出领导者
 }
+situation-all-lost = 网络会丢失每一条消息
 situation-needs = { $joint ->
     [yes] 联合共识需要新旧投票成员各自的多数派
    *[no] 多数派需要 { $enough } 台

@@ -41,6 +41,7 @@ ask-safe = { $server ->
 }
 ask-erased = 条目 { $index } 是否从某份日志中删除过？为什么？
 ask-erased-at = 为什么 { $server } 丢失了条目 { $index }？
+ask-repeated = 为什么条目 { $index } 中的请求被提交了不止一次？
 ask-client = { $client } 对自己最近一次请求知道些什么？
 ask-term = { $led ->
     [yes] 任期 { $term } 的领导者是谁？
@@ -287,6 +288,7 @@ answer-does-not-know = { $up ->
     [yes] { $server } 还不知道这一点：它的 commitIndex 为 { $commit }。
    *[no] { $server } 已停机。它的 commitIndex 只在内存中。
 }
+answer-leader-finds-out = commitIndex 不保存在磁盘上，新领导者只有提交一个自己任期的条目，才能得知哪些条目已提交（§8）。
 answer-other-committed = { $server ->
     [none] 来自任期 { $own } 的条目 { $index } 没有提交。
    *[other] { $server } 的条目 { $index } 来自任期 { $own }，没有提交。
@@ -296,7 +298,7 @@ answer-not-in-leaders-log = { $server } 的条目 { $index } 来自任期 { $own
     [yes] 在该索引处有另一个条目，来自任期 { $other }。因此 { $leader } 无法提交 { $server } 的条目；如果 { $server } 接受了领导者的条目，它就会被删除。
    *[no] 在该索引处没有条目，因此无法提交这个条目。如果 { $server } 接受了该索引处或更早的冲突条目，它就会被删除。
 }
-answer-too-few-copies = 该条目只保存在 { $copies } 上，而提交它需要{ $needed }。
+answer-too-few-copies = 该条目只到达了 { $copies }，而提交它需要{ $needed }。
 answer-left-over = 仅靠心跳不会删除它（§5.3）。{ $never ->
     [yes] 它永远无法提交，因为在它之前，来自更晚的任期 { $term } 的条目 { $index } 已经提交。
    *[no] 只有拥有它的服务器先当选，它才可能提交。
@@ -356,6 +358,13 @@ answer-client-knows = { $outcome ->
     [failed] { $client } 在 { $after } 后得知 { $op } 没有执行，以后也不会执行。
    *[unknown] { $client } 在 { $after } 后放弃，不知道 { $op } 是否已执行：某次没有得到答复的尝试可能已被服务器接受。
 }
+answer-gave-up-because = 当时的障碍是：{ $why }。
+answer-stale-read = 这个值是过时的，因为读开始时 { $newer } 已经提交。
+answer-repeated = { $client } 的请求 { $request } 作为条目 { $copies } 被提交。客户端得不到回复时，无从知道请求是否已提交，所以会重发请求，而领导者会再次追加它。{ $has_session ->
+    [yes] 服务器记得每个会话的最后一个请求，所以只应用第一份（§8）。
+   *[no] 没有会话检查，服务器就分不清重发的请求和新请求，所以每一份都会被应用（§8）。
+}
+answer-not-repeated = 条目 { $index } 中没有被提交了不止一次的请求。
 answer-command-in-log = { $committed ->
     [yes] 该命令是 { $servers } 上的条目 { $index }，并且已提交。
    *[no] 该命令是 { $servers } 上的条目 { $index }，尚未提交。
@@ -368,6 +377,9 @@ answer-manual = 在手动模式下，时间停止，没有任何事情会自行�
 answer-progress = 能。{ $leader } 是任期 { $term } 的领导者，可以依靠多数派 { $reached }，因此可以提交新条目。
 answer-leader-paused = 目前不能：{ $leader } 领导任期 { $term }，但它已暂停。
 answer-no-quorum = 目前不能。{ $leader } 是任期 { $term } 的领导者，提交条目需要 { $needed }，而它收不到 { $missing } 的回复。
+answer-disks-stalled = 目前不能。{ $leader } 是任期 { $term } 的领导者，需要 { $needed }存下条目，而 { $servers } 的磁盘卡住了。
+answer-slow-disk = { $server } 的磁盘太慢：选票必须先写入磁盘才能发出，选举可能在此之前就超时。
+answer-dead-end = { $servers } 丢失了磁盘，忘记了自己的投票和条目，因此无法返回。替换服务器属于成员变更，同样需要多数派。
 answer-leader-outdated = 目前不能。{ $leader } 仍是任期 { $term } 的领导者，但 { $later } 已处于更高的任期，而没有{ $one ->
     [yes] 这台服务器
    *[no] 这些服务器

@@ -595,12 +595,16 @@ why-absent = { $why ->
     [down] { $server }（已停机）
     [paused] { $server }（已暂停）
     [unheard] { $server }（能收到请求，但回复的链路已切断）
+    [lost] { $server }（链路会丢失每一条消息）
+    [writing] { $server }（仍在写盘）
    *[cut] { $server }（链路已切断）
 }
 why-all-absent = { $why ->
     [down] { $servers }（均已停机）
     [paused] { $servers }（均已暂停）
     [unheard] { $servers }（都能收到请求和心跳，但回复的链路已切断）
+    [lost] { $servers }（链路都会丢失每一条消息）
+    [writing] { $servers }（都仍在写盘）
    *[cut] { $servers }（链路均已切断）
 }
 why-learners = 学习者不计入：{ $learners }（D4.2.1）。

@@ -48,6 +48,7 @@ story-removes-itself = { $server } 提交了自己没有投票权的配置，并
 story-old-leader = { $servers } 拒绝 { $leader } 的消息：任期 { $term } 已经结束
 
 story-stores = 存下 { $entries }
+story-adds = 把 { $entries } 加入日志
 story-writes-slowly = 收到 { $entries }，但必须等待缓慢的磁盘
 story-catches-up = 追赶进度：从 { $leader } 得到 { $entries }
 story-replaces = { $is_alike ->
@@ -76,6 +77,7 @@ story-moves-on = { $count ->
 }
 story-also-learns = { $leader } 的消息还表明 { $entries } 已提交
 story-never-committed = 旧条目从未提交，所以 Raft 允许这样做
+story-waits-for-disk = { $servers } 必须等缓慢的磁盘写完才能回复
 story-resends = { $leader } 随每次心跳重发条目，直到得到确认
 story-configuration = { $joint ->
     [yes] 从现在起，每个决定都需要新旧投票成员各自的多数派
@@ -115,6 +117,14 @@ story-no-value = { $client } 放弃 { $command }
 story-no-value-why = 安全的读需要领导者能收到多数派的回复，并且已提交过自己任期的条目
 story-failed = { $client } 放弃 { $command }：它没有生效
 story-unknown = { $client } 放弃 { $command }：结果未知
+story-server-stopped = { $up ->
+    [yes] { $server } 已暂停
+   *[no] { $server } 已停机
+}
+story-request-lost = 客户端与 { $server } 之间的一条消息丢失了
+story-no-one-leads = 运行中的服务器里没有领导者
+story-leader-unreachable = 客户端联系不到领导者 { $leader }
+story-leader-isolated = 领导者 { $leader } 只能联系到 { $share }
 story-unknown-why = 得不到回复，客户端就无从知道写入是否生效
 
 story-applied = { $who ->
@@ -176,6 +186,8 @@ story-needs-overwrite = { $cut ->
    *[no] 只有冲突才会移除条目，所以它会保留到下一次写入
 }
 story-outside = { $servers } 不是集群的成员，所以得不到新条目
+story-unsaved = { $leader } 无法提交：{ $servers } 仍在写盘
+story-needs-disks = 条目写入磁盘之后才计入多数派
 story-delayed = { $count ->
     [0] { $leader } 仍在等待确认
    *[other] { $servers } 落后于 { $leader }

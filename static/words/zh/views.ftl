@@ -54,7 +54,7 @@ chart-from = { $ms } ms 起
 chart-undrawn = { $count } 条更早的消息仍在途中
 chart-log = { $what ->
     [appends] 追加
-    [stores] 保存
+    [adds] 加入
     [overwrites] 覆盖为
     [commits] 提交
    *[applies] 应用

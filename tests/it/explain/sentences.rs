@@ -158,7 +158,7 @@ const SLICES: &[RuleExplanationCase] = &[
             deliver(run, 3, 2);
         },
         guard_description: "the acknowledged request covered the log up to index 2, and the leader's log ends at index 3",
-        text_with_rule_on: "S2 acknowledges that its log matches S1's up to entry 2 (§5.3).",
+        text_with_rule_on: "S1 learns that S2's log matches its own up to entry 2 (§5.3).",
         violated_property: Some(Property::LeaderCompleteness),
     },
     RuleExplanationCase {
@@ -315,7 +315,7 @@ fn an_election_and_a_write_are_described() {
         format!(
             "{leader} commits x = 1 (entry 1). It counted acknowledgements from 2 of 3 servers: S1 and S2 (§5.3, §5.4.2)."
         ),
-        format!("{leader} tells C1 that x = 1 succeeded (§8)."),
+        format!("{leader}'s reply reaches C1: x = 1 succeeded (§8)."),
         format!(" learns from {leader} that entry 1 is committed (§5.3)."),
     ] {
         assert!(all.iter().any(|text| text.contains(&expected)), "missing: {expected}\n{}", all.join("\n"));

@@ -319,7 +319,7 @@ fn each_headline_has_its_reason_or_its_news() {
         (3, 1, "timeout S1; x = 1; remove S3", "S1 commits the removal of S3"),
         (2, 1, "timeout S1; x = 1; learner S3; kill S2", "it can reach only 1 of 2 voters"),
         (3, 1, "timeout S1; option loss 5%", "‘loss’ is 5%"),
-        (3, 1, "timeout S1; client S1 x = 1", "S1 tells its client"),
+        (3, 1, "timeout S1; client S1 x = 1", "S1's reply reaches its client"),
         (3, 1, "timeout S1; who = It’s Dr. Who", "appends ‘who = It’s Dr. Who’ to its log"),
     ] {
         assert_told_in_order(&run_of(&commands.replace("; ", "\n"), servers, seed), &[part]);

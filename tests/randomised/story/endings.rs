@@ -11,7 +11,7 @@ use wavetank::story::{CaptionScope, Narrator, caption};
 use wavetank::timeline::Run;
 
 /// Words that give a reason. `judge.rs` checks that they are true where they are said.
-const REASONS: [&str; 9] = [
+const REASONS: [&str; 10] = [
     "no current leader",
     "doesn't hear from a majority",
     "Since the crash",
@@ -21,6 +21,7 @@ const REASONS: [&str; 9] = [
     "the uncommitted",
     "no new entries",
     "held up",
+    "to disk",
 ];
 
 /// Samples a few actions, some in the middle of what the one before has begun, and then a long wait.

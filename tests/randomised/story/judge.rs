@@ -7,6 +7,7 @@ mod requests;
 mod states;
 
 use std::collections::BTreeSet;
+use wavetank::explain::{EventDescriptionContext, sentence};
 use wavetank::i18n::{LocalizedText, LocalizedTextArgument};
 use wavetank::kv::{KvCommand, KvOutput, Op};
 use wavetank::raft::quorum::is_quorum;
@@ -16,7 +17,7 @@ use wavetank::raft::{
 };
 use wavetank::sim::{
     Action, ClientId, DropReason, Endpoint, Event, EventKind, PacketContent, RequestOutcome, Server,
-    ServerSummary,
+    ServerImplementationKind, ServerSummary,
 };
 use wavetank::story::Round;
 use wavetank::timeline::Run;
@@ -94,6 +95,29 @@ pub fn check_caption(
     Ok(())
 }
 
+/// Whether every message from one server to another is lost.
+fn loses_all(run: &Run, from: ServerId, to: ServerId) -> bool {
+    from != to
+        && run.world().network().link(Endpoint::Server(from), Endpoint::Server(to)).loss_ppm == 1_000_000
+}
+
+/// Returns the sender of the message that arrives in this event, if it is down by now.
+fn find_crashed_sender(event: &Event, run: &Run) -> Option<ServerId> {
+    let EventKind::Delivered { message, .. } = event.what else { return None };
+    message.from.server().filter(|id| !run.world().server(*id).unwrap().up)
+}
+
+/// Judges an event's own sentence, told or not, if its message comes from a server that is down.
+pub fn check_event(event: &Event, run: &Run) -> Result<(), String> {
+    let Some(sender) = find_crashed_sender(event, run) else { return Ok(()) };
+    let text = sentence(event, EventDescriptionContext::of(run)).text.to_string();
+    let speaks = text.split(". ").filter_map(|it| it.strip_prefix(&format!("{sender} "))).any(|rest| {
+        let verb = rest.split(' ').next().unwrap();
+        verb.ends_with('s') && !["is", "has", "was"].contains(&verb) || rest.starts_with("has opened")
+    });
+    if speaks { Err(format!("a crashed server speaks: {text}")) } else { Ok(()) }
+}
+
 /// A message, with its arguments as English text.
 #[derive(Clone, Copy)]
 struct Said<'a>(&'a LocalizedText);
@@ -148,6 +172,7 @@ impl Judge<'_> {
         judged: &mut BTreeSet<&'static str>,
     ) -> Result<(), &'static str> {
         let judges = [
+            Self::giving_up,
             Self::shortfall,
             Self::wipe,
             Self::election,
@@ -164,6 +189,39 @@ impl Judge<'_> {
             return Err(message.name());
         }
         message.args().iter().try_for_each(|(_, argument)| self.check_argument(argument, judged))
+    }
+
+    /// Returns what the whole text of the round should have said, but doesn't.
+    pub fn find_omission(&self, text: &str) -> Option<&'static str> {
+        let event = self.round.last();
+        let world = self.run.world();
+        let is_built_in = event.source() == ServerImplementationKind::BuiltIn;
+        if is_built_in && text.contains("succeeded") && find_crashed_sender(event, self.run).is_some() {
+            return (!text.contains("before it crashed")).then_some("the sender's crash");
+        }
+
+        let is_stalled = |it: &Server| !it.disk.lies && it.disk.stalls_until_us > world.now_us();
+        let has_added = text.contains(" add ") || text.contains(" adds ");
+        if has_added && event.waiting > 0 && event.server.is_some_and(|id| is_stalled(self.server(id))) {
+            return (!text.contains("slow disk")).then_some("the stalled disk");
+        }
+
+        // Only the general remark follows the headline, although the cluster is plainly stuck.
+        let is_unexplained = text.contains("the outcome is unknown. Without an answer");
+        let can_commit = |leader: &Server| {
+            let is_saving =
+                |id: &ServerId| self.node(*id).durable_index() < self.node(*id).log().last_index();
+            let reached = self.reached(leader.node.id());
+            let stuck = reached.iter().filter(|id| is_stalled(self.server(*id)) && is_saving(id));
+            let stuck = stuck.filter(|id| {
+                let node = self.node(*id);
+                node.term() == leader.node.term()
+                    && node.durable_index() == leader.node.commit()
+                    && leader.node.commit() < leader.node.log().last_index()
+            });
+            leader.node.is_leader() && is_quorum(leader.node.configuration(), reached.minus(stuck.collect()))
+        };
+        (is_unexplained && !self.running().any(can_commit)).then_some("the reason for giving up")
     }
 
     fn check_argument(
@@ -193,9 +251,18 @@ impl Judge<'_> {
     }
 
     fn reached(&self, id: ServerId) -> ServerSet {
-        let cuts = self.run.world().network().cuts();
         let ids = self.running().map(|it| it.node.id());
-        ids.filter(|other| !cuts[id.slot()].contains(*other) && !cuts[other.slot()].contains(id)).collect()
+        ids.filter(|other| self.is_open(id, *other) && self.is_open(*other, id)).collect()
+    }
+
+    fn is_open(&self, from: ServerId, to: ServerId) -> bool {
+        !self.run.world().network().cuts()[from.slot()].contains(to) && !loses_all(self.run, from, to)
+    }
+
+    /// Whether no link between two servers carries any message.
+    fn is_all_lost(&self) -> bool {
+        let ids = || self.run.world().ids();
+        ids().all(|from| ids().all(|to| from == to || loses_all(self.run, from, to)))
     }
 
     fn has_majority(&self, id: ServerId) -> bool {
@@ -220,8 +287,10 @@ impl Judge<'_> {
         Some(&message.body)
     }
 
-    fn stays_undecided(&self, term: Term) -> bool {
-        self.run.checker().leader_of(term).is_none()
+    /// Whether nobody wins a term, although messages can get through.
+    fn is_split(&self, term: Term) -> bool {
+        !self.is_all_lost()
+            && self.run.checker().leader_of(term).is_none()
             && self
                 .run
                 .world()

@@ -1,5 +1,6 @@
 //! The servers and links at one moment. The world of a past event is gone, so they can be followed through the trace.
 
+use super::total_loss::TotalLoss;
 use crate::raft::quorum::is_quorum;
 use crate::raft::{Configuration, Index, RoleName, ServerId, ServerSet, Term};
 use crate::sim::{Action, Event, EventId, EventKind, Server, ServerSummary, World};
@@ -12,6 +13,7 @@ pub struct Cluster {
     servers: Vec<ServerSummary>,
     /// `None` until the first change, if the trace does not show what was cut before it.
     cuts: Option<RecordedCutLinks>,
+    loss: TotalLoss,
     /// The servers that have lost their disks. Unlike a crashed one, they never return (D3.8).
     pub wiped: ServerSet,
     /// At least this much is committed, even if all servers have forgotten it.
@@ -30,6 +32,7 @@ impl Cluster {
             servers,
             wiped: world.servers().iter().filter(|it| it.retired).map(|it| it.node.id()).collect(),
             cuts: Some(*world.network().cuts()),
+            loss: TotalLoss::of(world),
             timeout_us: world.options().election.max_us,
             may_promote: world.options().catch_up_rounds > 0,
         }
@@ -41,7 +44,7 @@ impl Cluster {
     }
 
     /// Returns the cluster before `events`, given the world after them.
-    pub(super) fn before<'a>(events: impl DoubleEndedIterator<Item = &'a Event>, world: &World) -> Cluster {
+    pub(crate) fn before<'a>(events: impl DoubleEndedIterator<Item = &'a Event>, world: &World) -> Cluster {
         let mut cluster = Cluster::of(world);
         for event in events.rev() {
             if let Some((id, change)) = event.server.zip(event.change.as_ref()) {
@@ -55,6 +58,7 @@ impl Cluster {
                 cluster.timeout_us = options.election.max_us;
                 cluster.may_promote = options.catch_up_rounds > 0;
             }
+            cluster.loss.undo(event, world);
             if event.id == EventId(0) {
                 cluster.cuts = Some(RecordedCutLinks::default());
             } else if event.cuts.is_some() {
@@ -80,7 +84,7 @@ impl Cluster {
             self.wiped = self.wiped.or(list_wiped(event));
         }
 
-        let mut is_fault = boots || event.cuts.is_some();
+        let mut is_fault = self.loss.observe(event) || boots || event.cuts.is_some();
         if let Some((id, change)) = event.server.zip(event.change.as_ref()) {
             let (before, after) = (&change.before, &change.after);
             is_fault |=
@@ -146,27 +150,54 @@ impl Cluster {
         self.cuts.is_some()
     }
 
-    /// Whether a link is cut, or a server does not run.
+    /// Whether a link carries no messages, or a server does not run.
     pub(super) fn is_impaired(&self) -> bool {
-        self.cuts.iter().flatten().any(|to| !to.is_empty()) || !self.servers.iter().all(is_running)
+        self.cuts.iter().flatten().any(|to| !to.is_empty())
+            || !self.loss.is_empty()
+            || !self.servers.iter().all(is_running)
     }
 
     pub(super) fn is_cut(&self, from: ServerId, to: ServerId) -> bool {
         from != to && self.cuts.as_ref().is_some_and(|cuts| cuts[from.slot()].contains(to))
     }
 
+    /// Whether a link can carry messages: it is not cut, and does not lose them all.
+    pub(super) fn is_open(&self, from: ServerId, to: ServerId) -> bool {
+        from == to || !self.is_cut(from, to) && !self.loss.contains(from, to)
+    }
+
+    /// Whether the network loses every message between servers.
+    pub fn is_all_lost(&self) -> bool {
+        let ids = self.select(|_| true);
+        ids.len() > 1
+            && ids.iter().all(|from| ids.iter().all(|to| from == to || self.loss.contains(from, to)))
+    }
+
     /// The running servers that get this one's messages, itself included.
     pub fn listeners(&self, id: ServerId) -> ServerSet {
-        self.running().iter().filter(|other| !self.is_cut(id, *other)).collect()
+        self.running().iter().filter(|other| self.is_open(id, *other)).collect()
     }
 
     /// The running servers that exchange messages with this one in both directions, itself included.
     pub fn reached(&self, id: ServerId) -> ServerSet {
-        self.listeners(id).iter().filter(|other| !self.is_cut(*other, id)).collect()
+        self.listeners(id).iter().filter(|other| self.is_open(*other, id)).collect()
     }
 
     pub fn reaches_majority(&self, id: ServerId) -> bool {
         is_quorum(&self.state(id).configuration, self.reached(id))
+    }
+
+    /// Finds the servers that have a leader's next entry only in memory, if the leader needs them for its majority.
+    pub fn find_unsaved(&self, leader: ServerId) -> Option<ServerSet> {
+        let own = self.state(leader);
+        let reached = self.reached(leader).and(own.configuration.all_voters());
+        let writing = self
+            .select(|it| it.term == own.term && it.durable_index <= own.commit && own.commit < it.last_index)
+            .and(reached);
+        let is_held_up = own.commit < own.last_index
+            && self.reaches_majority(leader)
+            && !is_quorum(&own.configuration, reached.minus(writing));
+        is_held_up.then_some(writing)
     }
 }
 

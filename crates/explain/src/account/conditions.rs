@@ -144,7 +144,9 @@ fn find_minority(
 impl Cluster {
     pub(super) fn is_split(&self, term: Term) -> bool {
         let states: Vec<_> = self.states().map(|(id, state)| (id, *state)).collect();
+        // Unlike a cut, a new loss rate spares the requests in flight, which may still win votes.
         is_split(&states, term, &|one, other| !self.is_cut(one, other) && !self.is_cut(other, one))
+            && is_split(&states, term, &|one, other| self.is_open(one, other) && self.is_open(other, one))
     }
 }
 

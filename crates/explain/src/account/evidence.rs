@@ -2,6 +2,7 @@
 //! less, and then answers so that nothing is called impossible.
 
 use super::cluster::Cluster;
+use super::total_loss::loses_all;
 use crate::raft::quorum::is_quorum;
 use crate::raft::{Index, Message, MessageBody, Payload, Role, RoleName, Rules, ServerId, ServerSet};
 use crate::sim::{ClientId, Endpoint, Event, PacketContent, World};
@@ -37,18 +38,21 @@ impl Evidence for World {
             }
         };
 
-        let flying = self.network().packets().filter(|packet| packet.doomed.is_none());
-        let flying = flying.filter_map(|packet| match &packet.content {
-            PacketContent::Raft(message) => Some(message),
-            _ => None,
-        });
+        let flying = || {
+            self.network().packets().filter_map(|packet| match &packet.content {
+                PacketContent::Raft(message) if packet.doomed.is_none() => Some(message),
+                _ => None,
+            })
+        };
+        // A request that left before its link began to lose everything still arrives.
+        let asked = flying().filter(|message| message.from == id && loses_all(self, id, message.to));
         let waiting = self.servers().iter().flat_map(|other| &other.waiting).map(|waiting| &waiting.message);
-        let replies = flying.chain(waiting).filter(|message| {
+        let replies = flying().chain(waiting).filter(|message| {
             message.to == id
                 && may_count(message)
                 && !self.network().is_cut(Endpoint::Server(message.from), Endpoint::Server(id))
         });
-        counted.or(replies.map(|message| message.from).collect())
+        counted.or(replies.map(|message| message.from).chain(asked.map(|message| message.to)).collect())
     }
 
     fn is_changing(&self, _: &Cluster, leader: ServerId) -> bool {

@@ -29,6 +29,8 @@ pub enum OpenIssue {
     Surplus { leader: ServerId, servers: ServerSet, entry: EntryId },
     /// Servers are not in the leader's configuration, so they get no entries.
     Outside { servers: ServerSet },
+    /// The leader has no majority until these servers have finished writing to disk.
+    Unsaved { leader: ServerId, servers: ServerSet },
     /// Messages or disk writes that would bring servers level are still outstanding.
     Delayed { leader: ServerId, servers: ServerSet },
     /// Servers differ from the leader, and only a guest's code knows why.
@@ -120,6 +122,10 @@ fn find_reason(cluster: &Cluster, leader: ServerId, differing: ServerSet, run: &
             },
             false => OpenIssue::OldTerm { leader, entry: last_entry(own) },
         };
+    }
+
+    if let Some(servers) = cluster.find_unsaved(leader) {
+        return OpenIssue::Unsaved { leader, servers };
     }
 
     let members = differing.and(own.configuration.members());

@@ -25,7 +25,7 @@ pub struct Round {
     pub(crate) is_sound: bool,
     /// Whether this is part of a move, during which no time passes.
     pub(crate) is_in_move: bool,
-    /// The cluster that a condition or an ending speaks of.
+    /// The cluster that a condition or an ending speaks of, or in which a client gives up.
     pub(crate) cluster: Option<Arc<Cluster>>,
 }
 
@@ -206,6 +206,7 @@ impl Ending {
                     OpenIssue::CutOff { servers, .. }
                     | OpenIssue::Outside { servers }
                     | OpenIssue::DeadEnd { wiped: servers }
+                    | OpenIssue::Unsaved { servers, .. }
                     | OpenIssue::Delayed { servers, .. }
                     | OpenIssue::Unexplained { servers, .. },
                 ),

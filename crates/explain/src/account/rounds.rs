@@ -2,6 +2,7 @@
 
 use super::cluster::Cluster;
 use super::deed::Deed;
+use super::hindrance::gives_up;
 use super::round::{Round, Topic};
 use super::selection::Selector;
 use super::soundness::was_sound_before;
@@ -46,7 +47,8 @@ impl Account {
         let mut round = match self.find_round(event, topic) {
             Some(place) => self.rounds.remove(place),
             None => {
-                let cluster = topic.is_state().then(|| Arc::new(self.selector.cluster.clone()));
+                let cluster =
+                    (topic.is_state() || gives_up(event)).then(|| Arc::new(self.selector.cluster.clone()));
                 Round {
                     events: Vec::new(),
                     topic,

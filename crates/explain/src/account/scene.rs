@@ -29,8 +29,8 @@ pub enum Outcome {
     Answer(EventId),
     /// All running members have applied this new entry.
     Applied(Index),
-    /// All running servers have the leader's log again. `lost` is the last entry that was overwritten for good.
-    Repaired { lost: Option<EntryId> },
+    /// All running servers have the leader's log again since this event. `lost` is the last entry that was overwritten for good.
+    Repaired { event: EventId, lost: Option<EntryId> },
     /// The leader reaches a majority, but not the `absent` members.
     Leads { leader: ServerId, term: Term, absent: ServerSet },
 }
@@ -41,7 +41,8 @@ pub(super) struct Scene {
     /// What was committed when it began.
     committed: Index,
     answer: Option<EventId>,
-    has_repaired: bool,
+    /// The latest event in which a server has caught up, or has replaced entries.
+    repair: Option<EventId>,
     overwritten: Option<EntryId>,
     /// The clients whose requests have not ended.
     waiting: BTreeSet<ClientId>,
@@ -80,7 +81,7 @@ impl Scene {
         if let Some(Deed::Replicates(Replication { deleted: Some(((_, index), term)), .. })) = deed {
             self.overwritten = Some((index, term));
         }
-        self.has_repaired |= matches!(
+        let repairs = matches!(
             deed,
             Some(
                 Deed::Installs(_)
@@ -89,13 +90,16 @@ impl Scene {
                     )
             )
         );
+        if repairs {
+            self.repair = Some(event.id);
+        }
     }
 
     fn observe_action(&mut self, event: &Event, action: &Action, cluster: &Cluster) {
         // Actions in quick succession share a scene, unless they change the links.
         if self.is_over || event.cuts.is_some() {
             self.committed = cluster.committed;
-            self.has_repaired = false;
+            self.repair = None;
             self.overwritten = None;
         }
         if event.cuts.is_some() {
@@ -169,12 +173,12 @@ impl Scene {
             let own = cluster.state(leader);
             outcome = Some(if let Some(index) = change {
                 Outcome::Applied(index)
-            } else if self.has_repaired {
+            } else if let Some(event) = self.repair {
                 // A late request of an old leader can remove one copy of a committed entry.
                 let lost = self.overwritten.filter(|(index, term)| {
                     run.checker().committed_at(*index).is_none_or(|it| it.0 != *term)
                 });
-                Outcome::Repaired { lost }
+                Outcome::Repaired { event, lost }
             } else if cluster.leaders().len() > 1 {
                 return None;
             } else {

@@ -4,7 +4,7 @@ use super::formatting::{format_command, format_entry_range};
 use super::past_log_entries::op_of;
 use super::sentence_builder::join_sentences;
 use super::vote_and_replica_counts::describe_share;
-use crate::account::{Cluster, ClusterProgressObstacle, list_conditions};
+use crate::account::{Cluster, ClusterProgressObstacle, Hindrance, list_conditions, loses_all};
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::quorum::{is_quorum, needed};
 use crate::raft::{Configuration, Index, ReadMode, RoleName, Rules, ServerId, ServerSet};
@@ -18,8 +18,35 @@ pub fn situation(world: &World) -> Option<ClusterProgressObstacle> {
     conditions.find(|it| !matches!(it, ClusterProgressObstacle::CannotWin { .. }))
 }
 
+/// Finds that no server can lead or commit until somebody restarts a server or repairs a link.
+#[must_use]
+pub fn find_lost_majority(world: &World) -> Option<ClusterProgressObstacle> {
+    list_conditions(&Cluster::of(world), world).into_iter().find(|it| {
+        matches!(
+            it,
+            ClusterProgressObstacle::TooFewRunning { .. } | ClusterProgressObstacle::NoMajorityConnected
+        )
+    })
+}
+
+/// While there is no leader, finds a server whose write is slow enough to make elections time out. An election needs two writes in a row (D3.8).
+pub(crate) fn find_slow_disk(world: &World) -> Option<ServerId> {
+    let mut running = world.servers().iter().filter(|server| server.up);
+    if world.is_manual() || running.clone().any(|server| server.node.is_leader()) {
+        return None;
+    }
+
+    let write_us = |server: &Server| {
+        server.disk.queue.front().map_or(0, |write| write.done_us.saturating_sub(write.from_us))
+    };
+    let slow = |server: &&Server| {
+        !server.waiting.is_empty() && write_us(server) >= world.options().election.min_us / 2
+    };
+    running.find(slow).map(|server| server.node.id())
+}
+
 fn hears(world: &World, to: ServerId, from: ServerId) -> bool {
-    !world.network().is_cut(Endpoint::Server(from), Endpoint::Server(to))
+    !world.network().is_cut(Endpoint::Server(from), Endpoint::Server(to)) && !loses_all(world, from, to)
 }
 
 /// Whether `to` runs, and messages between the two servers arrive in both directions.
@@ -62,7 +89,15 @@ impl ClusterProgressObstacle {
         name_entry: &dyn Fn(ServerId, Index) -> LocalizedText,
     ) -> (LocalizedText, Option<LocalizedText>) {
         let term = |id| cluster.state(id).term;
-        let needs = |id| describe_needed_quorum(&cluster.state(id).configuration);
+        // No link is drawn as cut, so the cause matters more than the size of a majority.
+        let explain_shortage = |configuration: &Configuration| {
+            if cluster.is_all_lost() {
+                say!("situation-all-lost")
+            } else {
+                describe_needed_quorum(configuration)
+            }
+        };
+        let needs = |id| explain_shortage(&cluster.state(id).configuration);
         let leaders = cluster.leaders();
         let leads = cluster.leader().is_some();
         let (headline, detail) = match self {
@@ -73,10 +108,9 @@ impl ClusterProgressObstacle {
                 let share = describe_share(&configuration, running);
                 (say!("situation-too-few", count, share, leads), describe_needed_quorum(&configuration))
             }
-            ClusterProgressObstacle::NoMajorityConnected => (
-                say!("situation-not-connected", leads),
-                describe_needed_quorum(&newest_configuration(cluster)),
-            ),
+            ClusterProgressObstacle::NoMajorityConnected => {
+                (say!("situation-not-connected", leads), explain_shortage(&newest_configuration(cluster)))
+            }
             ClusterProgressObstacle::StuckWrite { leader, index, reached } => {
                 let detail = match leaders.first() {
                     Some(&new) if term(new) > term(leader) => {
@@ -125,6 +159,25 @@ impl ClusterProgressObstacle {
             }
         };
         (headline, Some(detail))
+    }
+}
+
+impl Hindrance {
+    /// Describes what keeps a client from its answer. `cluster` must be the one in which it was found.
+    pub(crate) fn describe(self, cluster: &Cluster) -> LocalizedText {
+        match self {
+            Hindrance::Stopped(server) => say!("story-server-stopped", server, up = cluster.state(server).up),
+            Hindrance::Lost(server) => say!("story-request-lost", server),
+            Hindrance::NoLeader => say!("story-no-one-leads"),
+            Hindrance::Unreachable(leader) => say!("story-leader-unreachable", leader),
+            Hindrance::Isolated(leader) => {
+                let share = describe_share(&cluster.state(leader).configuration, cluster.reached(leader));
+                say!("story-leader-isolated", leader, share)
+            }
+            Hindrance::Unsaved { leader, servers } => {
+                say!("story-unsaved", leader, count = servers.len(), servers)
+            }
+        }
     }
 }
 

@@ -124,11 +124,28 @@ fn describe_event(event: &Event, scene: EventDescriptionContext) -> EventSentenc
     };
 
     side_effect_sentences::append_side_effects(&mut draft, event, scene);
+    if let Some(crash) = describe_crashed_sender(event, scene) {
+        draft = draft.and(crash);
+    }
     if let Some(guard) = deciding_guard(event).filter(|guard| guard.broken()) {
         draft = draft.and(say!("event-rule-off", rule = guard.rule.title()));
         draft.sections.push(guard.rule.section());
     }
     draft
+}
+
+/// Says that the message of this event has outlived its sender, if that has crashed since sending it.
+pub(crate) fn describe_crashed_sender(
+    event: &Event,
+    scene: EventDescriptionContext,
+) -> Option<LocalizedText> {
+    let EventKind::Delivered { message, .. } = event.what else { return None };
+    let server = message.from.server()?;
+    let sent = event.causes[0]?;
+    let in_flight = scene.before(event.id).take_while(|other| other.id > sent);
+    let mut changes =
+        in_flight.filter(|other| other.server == Some(server)).filter_map(|it| it.change.as_ref());
+    changes.any(|it| it.before.up && !it.after.up).then(|| say!("event-sent-before-crash", server))
 }
 
 /// Describes the delivery of a message from one server to another.

@@ -4,6 +4,7 @@ use super::trace_context::{EventDescriptionContext, change_of};
 use crate::account::is_split;
 use crate::raft::{ServerId, ServerSet, Term};
 use crate::sim::{DropReason, Event, EventKind, ServerSummary};
+use crate::timeline::term_history::RecordedCutLinks;
 
 /// The most events that are searched for the servers' states.
 const LOOK_BACK: usize = 2000;
@@ -43,5 +44,29 @@ pub(super) fn follows_split_vote(event: &Event, scene: EventDescriptionContext) 
         }
     }
 
-    unseen.minus(down).is_empty() && split_term(&states) == Some(before.term)
+    unseen.minus(down).is_empty() && split_term(&states) == Some(before.term) && {
+        // Candidates whose messages are all lost fail for that reason, however they have voted.
+        let lossy = list_lossy_links(event, scene);
+        let is_lossy = |from: ServerId, to| lossy[from.slot()].contains(to);
+        is_split(&states, before.term, &|one, other| !is_lossy(one, other) && !is_lossy(other, one))
+    }
+}
+
+/// Returns the links on which the network has lost the latest message before an event.
+fn list_lossy_links(event: &Event, scene: EventDescriptionContext) -> RecordedCutLinks {
+    let mut seen = RecordedCutLinks::default();
+    let mut lossy = RecordedCutLinks::default();
+    for other in scene.before(event.id).take(LOOK_BACK) {
+        let (message, is_lost) = match other.what {
+            EventKind::Delivered { message, .. } => (message, false),
+            EventKind::Dropped { message, reason: DropReason::Lost, .. } => (message, true),
+            _ => continue,
+        };
+        let Some((from, to)) = message.from.server().zip(message.to.server()) else { continue };
+        if is_lost && !seen[from.slot()].contains(to) {
+            lossy[from.slot()].insert(to);
+        }
+        seen[from.slot()].insert(to);
+    }
+    lossy
 }

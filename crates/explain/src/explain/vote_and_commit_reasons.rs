@@ -2,6 +2,7 @@
 //! leader.
 
 use super::guards::vote_outcome;
+use crate::account::loses_all;
 use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::raft::{Configuration, Guard, Index, MessageBody, RoleName, Rule, ServerId, ServerSet, quorum};
 use crate::sim::{Endpoint, Event, EventKind, PacketContent, Server, World, vote_refused};
@@ -111,9 +112,9 @@ fn describe_needed_acks(configuration: &Configuration, missing: LocalizedTextArg
     )
 }
 
-/// Lists servers with the reason why `from` cannot reach each. A shared reason is given once.
+/// Lists servers with the reason why `from` gets no reply from each. A shared reason is given once.
 pub(crate) fn all_absent(world: &World, from: ServerId, servers: ServerSet) -> LocalizedTextArgument {
-    let mut reasons = servers.iter().map(|server| why_unreachable(world, from, server));
+    let mut reasons = servers.iter().map(|server| why_silent(world, from, server));
     match reasons.next().flatten() {
         Some(why) if servers.len() > 1 && reasons.all(|other| other == Some(why)) => {
             say!("why-all-absent", servers, why).into()
@@ -122,18 +123,24 @@ pub(crate) fn all_absent(world: &World, from: ServerId, servers: ServerSet) -> L
     }
 }
 
-/// Returns a server's name, with the reason if `from` cannot reach it: "S4 (down)".
+/// Returns a server's name, with the reason if `from` can get no reply from it now: "S4 (down)".
 #[must_use]
 pub fn absent(world: &World, from: ServerId, server: ServerId) -> LocalizedTextArgument {
-    why_unreachable(world, from, server).map_or(server.into(), |why| say!("why-absent", server, why).into())
+    why_silent(world, from, server).map_or(server.into(), |why| say!("why-absent", server, why).into())
 }
 
-fn why_unreachable(world: &World, from: ServerId, server: ServerId) -> Option<&'static str> {
+fn why_silent(world: &World, from: ServerId, server: ServerId) -> Option<&'static str> {
     let cut = |from, to| world.network().is_cut(Endpoint::Server(from), Endpoint::Server(to));
     match world.server(server) {
         Some(there) if there.paused => Some("paused"),
         Some(there) if there.up && cut(from, server) => Some("cut"),
-        Some(there) if there.up => cut(server, from).then_some("unheard"),
+        Some(there) if there.up && cut(server, from) => Some("unheard"),
+        Some(there) if there.up && (loses_all(world, from, server) || loses_all(world, server, from)) => {
+            Some("lost")
+        }
+        Some(there) if there.up => {
+            (there.node.durable_index() < there.node.log().last_index()).then_some("writing")
+        }
         _ => Some("down"),
     }
 }

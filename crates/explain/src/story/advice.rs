@@ -47,13 +47,14 @@ pub fn advise(run: &Run) -> Option<Advice> {
     }
     match find_open_issue(&cluster, run)? {
         OpenIssue::Stranded { .. } => Some(Advice::WriteAtNew(leader)),
-        OpenIssue::CutOff { .. } => Some(Advice::Heal),
+        OpenIssue::CutOff { .. } => world.network().any_cut().then_some(Advice::Heal),
         OpenIssue::Surplus { .. } | OpenIssue::OldTerm { .. } | OpenIssue::Unapplied { .. } => {
             Some(if world.network().any_cut() { Advice::WriteAtNew(leader) } else { Advice::Write })
         }
         OpenIssue::DeadEnd { .. }
         | OpenIssue::NoLeader
         | OpenIssue::Outside { .. }
+        | OpenIssue::Unsaved { .. }
         | OpenIssue::Delayed { .. }
         | OpenIssue::Unexplained { .. } => None,
     }

@@ -7,9 +7,9 @@ use crate::account::{
     Cluster, ClusterProgressObstacle, Deed, Ending, Importance, Round, Subject, Topic, find_open_issue,
     find_turning_point, list_conditions,
 };
+use crate::explain::find_slow_disk;
 use crate::i18n::say;
-use crate::raft::ServerId;
-use crate::sim::{Server, World};
+use crate::sim::World;
 use crate::timeline::Run;
 use crate::why_questions::{RunHeadline, RunQuestion};
 
@@ -98,8 +98,8 @@ fn compose(
         _ => describe_slow_disk(run.world()),
     };
     if let Some(lasting) = lasting {
-        // Users know why they have acted, so *Why?* then explains the condition.
-        if round.is_action() {
+        // Users know why they have acted, and a slow disk is why elections fail. *Why?* then explains the condition.
+        if round.is_action() || find_slow_disk(run.world()).is_some() {
             headline.question = lasting.question;
         }
         headline.detail = lasting.text;
@@ -139,21 +139,9 @@ fn describe_condition(run: &Run) -> Option<RunHeadline> {
 }
 
 fn describe_slow_disk(world: &World) -> Option<RunHeadline> {
-    Some(RunHeadline::new(&say!("story-slow-disk", server = slow_disk(world)?), None, RunQuestion::Progress))
-}
-
-/// While there is no leader, a server whose write is slow enough to make elections time out. An election needs two writes in a row (D3.8).
-fn slow_disk(world: &World) -> Option<ServerId> {
-    let mut running = world.servers().iter().filter(|server| server.up);
-    if world.is_manual() || running.clone().any(|server| server.node.is_leader()) {
-        return None;
-    }
-
-    let write_us = |server: &Server| {
-        server.disk.queue.front().map_or(0, |write| write.done_us.saturating_sub(write.from_us))
-    };
-    let slow = |server: &&Server| {
-        !server.waiting.is_empty() && write_us(server) >= world.options().election.min_us / 2
-    };
-    running.find(slow).map(|server| server.node.id())
+    Some(RunHeadline::new(
+        &say!("story-slow-disk", server = find_slow_disk(world)?),
+        None,
+        RunQuestion::Progress,
+    ))
 }

@@ -1,6 +1,8 @@
 //! Words for reads, and for what a client learns in the end (§8).
 
 use super::chart::arrow::read_arrival;
+use super::entry_names::EntryNames;
+use crate::account::{Round, find_hindrance};
 use crate::explain::{EventSentence, SentenceClaim, format_command, format_kv_output};
 use crate::i18n::{LocalizedText, say};
 use crate::kv::{KvOutput, Op};
@@ -44,10 +46,17 @@ pub(super) fn describe_read(event: &Event, own: &EventSentence) -> Option<Vec<Lo
     })
 }
 
-pub(super) fn describe_result(event: &Event, run: &Run) -> Option<Vec<LocalizedText>> {
+pub(super) fn describe_result(round: &Round, names: EntryNames) -> Option<Vec<LocalizedText>> {
+    let EntryNames { run, scene, event, .. } = names;
     let done = event.finished.as_deref()?;
     let client = done.client;
     let command = format_command(&done.op, ReadMode::Log);
+    let give_up = |headline, remark: Option<LocalizedText>| {
+        let reason = round.cluster.as_ref().and_then(|cluster| {
+            Some(find_hindrance(done, cluster, scene.before(event.id))?.describe(cluster))
+        });
+        [headline].into_iter().chain(reason).chain(remark).collect()
+    };
     Some(match (&done.op, &done.outcome) {
         (Op::Get { .. }, RequestOutcome::Done(KvOutput::Value(_))) => {
             vec![describe_answer(done, false, run)?]
@@ -59,10 +68,12 @@ pub(super) fn describe_result(event: &Event, run: &Run) -> Option<Vec<LocalizedT
         (_, RequestOutcome::Failed) if is_erased(event) => {
             vec![say!("story-erased", client, command), say!("story-erased-why")]
         }
-        (Op::Get { .. }, _) => vec![say!("story-no-value", client, command), say!("story-no-value-why")],
-        (_, RequestOutcome::Failed) => vec![say!("story-failed", client, command)],
+        (Op::Get { .. }, _) => {
+            give_up(say!("story-no-value", client, command), Some(say!("story-no-value-why")))
+        }
+        (_, RequestOutcome::Failed) => give_up(say!("story-failed", client, command), None),
         (_, RequestOutcome::Unknown) => {
-            vec![say!("story-unknown", client, command), say!("story-unknown-why")]
+            give_up(say!("story-unknown", client, command), Some(say!("story-unknown-why")))
         }
     })
 }

@@ -2,7 +2,7 @@
 
 use super::client_words::describe_answer;
 use super::entry_names::EntryNames;
-use crate::account::{Cluster, Ending, OpenIssue, Outcome, find_dead_end};
+use crate::account::{Cluster, Ending, Hindrance, OpenIssue, Outcome, find_dead_end};
 use crate::explain::{describe_share, members};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{Index, Payload, ServerSet};
@@ -54,7 +54,7 @@ fn describe_outcome(outcome: Outcome, cluster: &Cluster, names: EntryNames) -> O
             };
             vec![headline, detail]
         }
-        Outcome::Repaired { lost } => {
+        Outcome::Repaired { lost, .. } => {
             let detail = lost.map(|entry| say!("story-gone", entry = names.uncommitted(entry, cluster)));
             [say!("story-repaired", all)].into_iter().chain(detail).collect()
         }
@@ -159,6 +159,9 @@ fn describe_open(open: OpenIssue, cluster: &Cluster, names: EntryNames) -> Vec<L
                 .chain(describe_wiped_members(cluster).or(members))
                 .collect()
         }
+        OpenIssue::Unsaved { leader, servers } => {
+            vec![Hindrance::Unsaved { leader, servers }.describe(cluster), say!("story-needs-disks")]
+        }
         OpenIssue::Delayed { leader, servers } => {
             vec![
                 say!("story-delayed", leader, count = servers.len(), servers),
@@ -173,18 +176,38 @@ fn describe_open(open: OpenIssue, cluster: &Cluster, names: EntryNames) -> Vec<L
 
 /// Returns the question that explains an ending.
 pub(super) fn ask_about(ending: Ending, cluster: &Cluster) -> RunQuestion {
-    let committed = |index, log| RunQuestion::Committed(LogEntryRef { index, log });
-    match (ending.outcome, ending.open) {
-        (Some(Outcome::Answer(event)), _) => RunQuestion::Event(event),
-        (Some(Outcome::Duplicate { index, .. } | Outcome::Applied(index)), _) => committed(index, None),
-        (Some(Outcome::Repaired { .. }), _) => committed(cluster.committed, None),
-        (Some(Outcome::Leads { leader, .. }), _) => RunQuestion::Server(ServerWhyQuestion::LEADS, leader),
-        (None, Some(OpenIssue::CutOff { index, .. })) => committed(index, None),
-        (None, _) => {
-            let subject = ending.subject(cluster);
-            subject
-                .entries
-                .map_or(RunQuestion::Progress, |(index, _)| committed(index, subject.servers.iter().next()))
+    match ending.outcome {
+        Some(Outcome::Answer(event) | Outcome::Repaired { event, lost: None }) => RunQuestion::Event(event),
+        Some(Outcome::Repaired { lost: Some((index, _)), .. }) => {
+            RunQuestion::Erased(LogEntryRef { index, log: None })
         }
+        Some(Outcome::Duplicate { index, .. }) => RunQuestion::Repeated(index),
+        Some(Outcome::Applied(index)) => RunQuestion::Committed(LogEntryRef { index, log: None }),
+        Some(Outcome::Leads { leader, .. }) => RunQuestion::Server(ServerWhyQuestion::LEADS, leader),
+        None => ending.open.map_or(RunQuestion::Progress, |open| ask_about_open(open, cluster)),
+    }
+}
+
+fn ask_about_open(open: OpenIssue, cluster: &Cluster) -> RunQuestion {
+    let committed = |index, log| RunQuestion::Committed(LogEntryRef { index, log });
+    match open {
+        OpenIssue::Stranded { leader, entry: (index, _), .. }
+        | OpenIssue::OldTerm { leader, entry: (index, _) }
+        | OpenIssue::Unapplied { leader, index } => committed(index, Some(leader)),
+        OpenIssue::Surplus { servers, entry: (index, _), .. } => committed(index, servers.iter().next()),
+        OpenIssue::CutOff { index, .. } => committed(index, None),
+        OpenIssue::Unsaved { leader, .. } | OpenIssue::Delayed { leader, .. }
+            if cluster.state(leader).commit < cluster.state(leader).last_index =>
+        {
+            committed(cluster.state(leader).commit.next(), Some(leader))
+        }
+        OpenIssue::Outside { servers } | OpenIssue::Delayed { servers, .. } => {
+            let behind = servers.iter().next();
+            behind.map_or(RunQuestion::Progress, |id| RunQuestion::Server(ServerWhyQuestion::NEXT, id))
+        }
+        OpenIssue::DeadEnd { .. }
+        | OpenIssue::NoLeader
+        | OpenIssue::Unsaved { .. }
+        | OpenIssue::Unexplained { .. } => RunQuestion::Progress,
     }
 }

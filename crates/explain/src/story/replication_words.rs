@@ -1,15 +1,16 @@
-//! Words for servers that append, store, overwrite and commit entries (§5.3).
+//! Words for servers that append, store, overwrite and commit entries (§5.3). An entry is *stored* only once it is on disk.
 
 use super::entry_names::{EntryNames, name_command};
 use crate::account::{Replication, Round, Span};
 use crate::explain::{
-    EventSentence, SentenceClaim, command_before, describe_share, format_entry_range, is_slow, members,
-    op_of, written_entry,
+    EventDescriptionContext, EventSentence, SentenceClaim, command_before, describe_crashed_sender,
+    describe_share, format_entry_range, is_slow, members, op_of, written_entry,
 };
 use crate::i18n::{LocalizedText, say};
-use crate::raft::{Index, Payload, RoleName, ServerId};
-use crate::sim::{EventKind, ServerImplementationKind, ServerStateChange};
-use crate::why_questions::discards_uncommitted;
+use crate::raft::quorum::is_quorum;
+use crate::raft::{Index, Payload, RoleName, ServerId, ServerSet};
+use crate::sim::{Event, EventKind, ServerImplementationKind, ServerStateChange};
+use crate::why_questions::{LogEntryRef, RunQuestion, discards_uncommitted};
 
 pub(super) fn describe(
     replication: Replication,
@@ -21,6 +22,9 @@ pub(super) fn describe(
     let servers = round.servers();
     let count = servers.len();
 
+    let mut slow: ServerSet =
+        list_slow_steps(replication, round, names.scene).filter_map(|it| it.server).collect();
+
     let committed = learned.map(|span| (names.committed(span), span.0 == span.1));
     let does = match (deleted, stored.map(|span| names.carried(span))) {
         (Some((span, term)), Some(new)) => {
@@ -31,13 +35,13 @@ pub(super) fn describe(
         (None, Some(entries)) if is_late && lost_role.is_none() => {
             say!("story-catches-up", count, entries, leader)
         }
-        (None, Some(entries))
-            if !round.is_in_move
-                && round.events().iter().all(|it| it.waiting > 0 && is_slow(it, names.scene)) =>
-        {
+        // While time is stopped, a write finishes before anything else can happen.
+        (None, Some(entries)) if round.is_in_move => say!("story-stores", count, entries),
+        (None, Some(entries)) if slow == servers => {
+            slow = ServerSet::EMPTY;
             say!("story-writes-slowly", count, entries)
         }
-        (None, Some(entries)) => say!("story-stores", count, entries),
+        (None, Some(entries)) => say!("story-adds", count, entries),
         (_, None) => match committed.clone() {
             Some((entries, one)) => say!("story-learns", count, entries, one),
             None => say!("story-follows", count, leader),
@@ -47,6 +51,9 @@ pub(super) fn describe(
 
     if let Some(count) = discards_uncommitted(names.run, own) {
         words.push(say!("story-never-committed", count));
+    }
+    if !slow.is_empty() {
+        words.push(say!("story-waits-for-disk", count = slow.len(), servers = slow));
     }
     if let Some(ServerStateChange { before, after, .. }) = &round.last().change {
         if lost_role == Some(RoleName::Leader) && before.term < after.term {
@@ -61,13 +68,41 @@ pub(super) fn describe(
     let is_resent = sender.is_some_and(|it| {
         matches!(it.what, EventKind::Fired { .. }) && it.source() == ServerImplementationKind::BuiltIn
     });
-    if stored.is_some() && is_resent {
+    if stored.is_some() && is_resent && describe_crashed_sender(round.last(), names.scene).is_none() {
         words.push(say!("story-resends", leader));
     }
     if let (Some((entries, one)), Some(_)) = (committed, stored) {
         words.push(say!("story-also-learns", leader, entries, one));
     }
     words
+}
+
+/// Returns the round's events whose new entries have to wait for a slow or stalled disk.
+fn list_slow_steps<'a>(
+    replication: Replication,
+    round: &'a Round,
+    scene: EventDescriptionContext<'a>,
+) -> impl Iterator<Item = &'a Event> {
+    let writes = replication.stored.is_some() && !round.is_in_move;
+    round.events().iter().map(AsRef::as_ref).filter(move |it| writes && it.waiting > 0 && is_slow(it, scene))
+}
+
+/// Returns the question that explains a round of replication. If a disk is slow, that is what a reader wonders about.
+pub(super) fn ask_about(
+    replication: Replication,
+    round: &Round,
+    scene: EventDescriptionContext,
+) -> RunQuestion {
+    let steps = Vec::from_iter(list_slow_steps(replication, round, scene));
+    let (Some(step), Some((_, index)), None) = (steps.last(), replication.stored, replication.deleted) else {
+        return RunQuestion::Event(round.last().id);
+    };
+    let slow: ServerSet = steps.iter().filter_map(|it| it.server).collect();
+    let configuration = step.change.as_ref().map(|it| &it.after.configuration);
+    if replication.is_late || configuration.is_none_or(|it| is_quorum(it, it.members().minus(slow))) {
+        return RunQuestion::Event(step.id);
+    }
+    RunQuestion::Committed(LogEntryRef { index, log: Some(replication.leader) })
 }
 
 /// Says that the round's servers do something, and give up a role for it.

@@ -4,7 +4,8 @@ use super::entry_names::EntryNames;
 use super::{client_words, election_words, ending_words, replication_words, shortfall_words};
 use crate::account::{ClusterProgressObstacle, Deed, Importance, Round, Topic};
 use crate::explain::{
-    EventCategory, EventDescriptionContext, EventSentence, join_sentences, list_sentences, sentence, span,
+    EventCategory, EventDescriptionContext, EventSentence, describe_crashed_sender, join_sentences,
+    list_sentences, sentence, span,
 };
 use crate::i18n::{LocalizedText, say};
 use crate::sim::sites::SiteLayout;
@@ -69,7 +70,14 @@ pub(super) fn tell(round: &Round, run: &Run, scene: EventDescriptionContext) -> 
     }
 
     let names = EntryNames { run, scene, event: last, is_sound: round.is_sound };
-    let words = describe(round, &told, names).unwrap_or_default();
+    let mut words = describe(round, &told, names).unwrap_or_default();
+    if !words.is_empty()
+        && !round.topic.is_state()
+        && let Some(crash) = describe_crashed_sender(last, scene)
+    {
+        // A caption shows only the first detail, and a major deed needs it for its own reason.
+        words.insert(if round.importance() == Importance::Major { words.len() } else { 1 }, crash);
+    }
     if let Some(text) = words.iter().cloned().reduce(join_sentences) {
         told.text = text;
     }
@@ -78,6 +86,9 @@ pub(super) fn tell(round: &Round, run: &Run, scene: EventDescriptionContext) -> 
         (Topic::Condition(condition), _) => ask_about(condition),
         (Topic::Ending(ending), Some(cluster)) => ending_words::ask_about(ending, cluster),
         (Topic::Shortfall(shortfall), Some(cluster)) => shortfall_words::ask_about(shortfall, cluster),
+        (Topic::Deed(Deed::Replicates(replication)), _) => {
+            replication_words::ask_about(replication, round, scene)
+        }
         _ => RunQuestion::Event(last.id),
     };
     if round.topic.is_state() {
@@ -155,7 +166,7 @@ fn describe_deed(
         Deed::Compacts(upto) => {
             Some(vec![say!("story-compacts", count, servers, upto), say!("story-snapshot-holds")])
         }
-        Deed::Finishes => client_words::describe_result(round.last(), names.run),
+        Deed::Finishes => client_words::describe_result(round, names),
         Deed::Crashes
         | Deed::Starts
         | Deed::Pauses

@@ -2,12 +2,16 @@
 
 use super::answer::QuestionAnswer;
 use super::context::QuestionContext;
-use super::entries::term_of;
+use super::entries::{explain_commitment, term_of};
 use super::{LogEntryRef, RunQuestion};
-use crate::i18n::{LocalizedTextArgument, say};
+use crate::account::{Cluster, find_hindrance};
+use crate::explain::format_command;
+use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::kv::{KvCommand, Op};
-use crate::raft::{Entry, Index, Payload, ServerSet, Term};
-use crate::sim::{Client, ClientId, Event, EventId, EventKind, PacketContent, RequestOutcome};
+use crate::raft::{Entry, Index, Payload, ReadMode, Rule, ServerSet, Term};
+use crate::sim::{
+    Client, ClientId, Event, EventId, EventKind, FinishedRequest, PacketContent, RequestOutcome,
+};
 use crate::timeline::Run;
 
 /// What a client knows about its last request.
@@ -48,19 +52,72 @@ pub(super) fn explain_last_request(view: QuestionContext, id: ClientId) -> Quest
     };
 
     let answer = QuestionAnswer::new(text).with_events(request_events(view.run, id, serial));
+    let done = client.finished.back().filter(|_| client.call.is_none());
+    let answer = answer.and_some(done.and_then(|done| describe_staleness(view, done)));
+    let given_up = done.filter(|done| !matches!(done.outcome, RequestOutcome::Done(_)));
+    let hindrance = || given_up.and_then(|done| describe_hindrance(view, done));
     let Some(place) = locate_command(view, id, serial) else {
         // Reads may bypass the log, and failed requests are in no log, so mention only pending writes.
         let waits = client.call.is_some() && !matches!(op, Op::Get { .. });
-        return if waits { answer.and(say!("answer-command-nowhere")) } else { answer };
+        return if waits { answer.and(say!("answer-command-nowhere")) } else { answer.and_some(hindrance()) };
     };
 
     let ClientCommandEntry { index, servers, committed, term } = place;
     // Name a server's log only if the leader has a different entry at that index.
     let leaders = term_of(view, LogEntryRef { index, log: None });
     let slot = LogEntryRef { index, log: servers.iter().next().filter(|_| leaders != Some(term)) };
-    answer
-        .and(say!("answer-command-in-log", index, servers, committed))
-        .follow_up(RunQuestion::Committed(slot))
+    let in_log = say!("answer-command-in-log", index, servers, committed);
+    if given_up.is_some() && !committed {
+        return answer.and(in_log).join(explain_commitment(view, slot));
+    }
+    answer.and_some(hindrance()).and(in_log).follow_up(RunQuestion::Committed(slot))
+}
+
+/// Says what stood in the way when a client gave up.
+fn describe_hindrance(view: QuestionContext, done: &FinishedRequest) -> Option<LocalizedText> {
+    let events = view.run.events();
+    let end = events.iter().rposition(|event| event.finished.as_deref() == Some(done))?;
+    let cluster = Cluster::before(events.range(end + 1..).map(AsRef::as_ref), view.world());
+    let hindrance = find_hindrance(done, &cluster, events.range(..end).rev().map(AsRef::as_ref))?;
+    Some(say!("answer-gave-up-because", why = hindrance.describe(&cluster)))
+}
+
+/// Says what a stale read has missed, and how its server came to answer it.
+fn describe_staleness(view: QuestionContext, done: &FinishedRequest) -> Option<LocalizedText> {
+    let key = done.op.key()?;
+    let newer = match &view.run.checker().stale_read(done)?.committed {
+        Some(value) => Op::put(key, value),
+        None => Op::Delete { key: key.into() },
+    };
+    let stale = say!("answer-stale-read", newer = format_command(&newer, ReadMode::Log));
+
+    let arrival = view.events().find(|event| event.finished.as_deref() == Some(done));
+    let answered = arrival.and_then(|event| view.run.event(event.causes[0]?));
+    let how = answered.map(|event| say!("answer-told", event = view.describe(event).text));
+    Some(how.into_iter().fold(stale, |first, next| say!("why-more", first, next)))
+}
+
+/// Why the request that is committed at an index is committed at others too (§8).
+pub(super) fn explain_repetition(view: QuestionContext, index: Index) -> QuestionAnswer {
+    let checker = view.run.checker();
+    let command_at = |index| match checker.entry_committed_at(index)?.0.payload {
+        Payload::Command(bytes) => KvCommand::decode(&bytes).filter(|command| command.client > 0),
+        _ => None,
+    };
+    let command = command_at(index);
+    let copies =
+        Vec::from_iter((1..=checker.committed().0).map(Index).filter(|at| command_at(*at) == command));
+    let Some(command) = command.filter(|_| copies.len() > 1) else {
+        return QuestionAnswer::new(say!("answer-not-repeated", index));
+    };
+
+    let client = ClientId(command.client);
+    let has_session = command.session && view.world().rules().is_on(Rule::Sessions);
+    let request = format_command(&command.op, ReadMode::Log);
+    QuestionAnswer::new(say!("answer-repeated", client, request, copies = all(copies), has_session))
+        .with_rule(command.session.then_some(Rule::Sessions))
+        .with_events(request_events(view.run, client, command.serial))
+        .follow_up(RunQuestion::Meaning("session"))
 }
 
 /// An entry with a client's command.

@@ -5,7 +5,8 @@ use super::context::{QuestionContext, starts_election};
 use super::elections::{describe_needed, next_election};
 use super::rule_to_figure2_line::Figure2Line;
 use super::{RunQuestion, ServerWhyQuestion};
-use crate::explain::{all_absent, forecast_election};
+use crate::account::{Cluster, find_dead_end};
+use crate::explain::{all_absent, find_slow_disk, forecast_election};
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::quorum::is_quorum;
 use crate::raft::{Rule, ServerSet, Term};
@@ -24,6 +25,22 @@ pub(super) fn explain_progress(view: QuestionContext) -> QuestionAnswer {
         (None, Some(server)) if !server.is_active() => {
             let (leader, term) = (server.node.id(), server.node.term());
             QuestionAnswer::new(say!("answer-leader-paused", leader, term)).follow_up(RunQuestion::Elections)
+        }
+        (Some(server), _)
+            if !is_quorum(server.node.configuration(), followers(server).minus(list_stalled(view))) =>
+        {
+            let (leader, term) = (server.node.id(), server.node.term());
+            let needed = describe_needed(server.node.configuration(), "voters", false);
+            let servers = list_stalled(view).and(followers(server));
+            QuestionAnswer::new(say!(
+                "answer-disks-stalled",
+                leader,
+                term,
+                needed,
+                count = servers.len(),
+                servers
+            ))
+            .with_figure2_line(Figure2Line::LeaderCommits)
         }
         (Some(server), _) => {
             let (leader, term) = (server.node.id(), server.node.term());
@@ -54,10 +71,31 @@ pub(super) fn explain_progress(view: QuestionContext) -> QuestionAnswer {
         (None, None) => without_leader(view),
     };
 
+    let answer = answer.and_some(describe_hidden_cause(view));
     match manual {
         Some(manual) => QuestionAnswer::new(manual).join(answer),
         None => answer,
     }
+}
+
+/// The servers that can't store anything now.
+fn list_stalled(view: QuestionContext) -> ServerSet {
+    let world = view.world();
+    let is_stalled =
+        |it: &&Server| !world.is_manual() && !it.disk.lies && it.disk.stalls_until_us > world.now_us();
+    world.servers().iter().filter(is_stalled).map(|it| it.node.id()).collect()
+}
+
+/// Names a cause that counting the running and linked servers doesn't show.
+fn describe_hidden_cause(view: QuestionContext) -> Option<LocalizedText> {
+    let cluster = Cluster::of_run(view.run);
+    if find_dead_end(&cluster).is_some() {
+        return Some(say!("answer-dead-end", count = cluster.wiped.len(), servers = cluster.wiped));
+    }
+    if cluster.is_all_lost() {
+        return Some(say!("answer-told", event = say!("situation-all-lost")));
+    }
+    Some(say!("answer-slow-disk", server = find_slow_disk(view.world())?))
 }
 
 /// The servers in a later term than a leader's. They reject its requests (§5.1).

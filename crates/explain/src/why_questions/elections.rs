@@ -5,6 +5,7 @@ use super::answer::QuestionAnswer;
 use super::context::{QuestionContext, starts_election};
 use super::rule_to_figure2_line::Figure2Line;
 use super::{RunQuestion, ServerWhyQuestion, servers};
+use crate::account::Cluster;
 use crate::explain::{ElectionForecast, SentenceClaim, forecast_election, split_term, why_vote, would_vote};
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::raft::{
@@ -81,7 +82,7 @@ pub fn split_vote(run: &Run) -> Option<Term> {
     let world = run.world();
     let states: Vec<_> = world.servers().iter().map(|server| (server.node.id(), server.summary())).collect();
     // With rules off, a server may vote again.
-    split_term(&states).filter(|_| world.rules() == Rules::ALL_ON)
+    split_term(&states).filter(|_| world.rules() == Rules::ALL_ON && !Cluster::of(world).is_all_lost())
 }
 
 /// Explains why a server is leader, or else its role and who leads instead.

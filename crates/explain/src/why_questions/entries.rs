@@ -71,10 +71,13 @@ fn explain_committed(view: QuestionContext, slot: LogEntryRef) -> QuestionAnswer
     };
 
     let behind = slot.log.and_then(|id| view.server(id)).filter(|server| server.node.commit() < index);
+    let is_new_leader =
+        |it: &Server| it.up && it.node.is_leader() && it.node.log().last_term() < it.node.term();
+    let remedy = behind.filter(|it| is_new_leader(it)).map(|_| say!("answer-leader-finds-out"));
     let behind = behind.map(|server| {
         say!("answer-does-not-know", server = server.node.id(), commit = server.node.commit(), up = server.up)
     });
-    answer.and_some(behind).follow_up(RunQuestion::Safe(slot))
+    answer.and_some(behind).and_some(remedy).follow_up(RunQuestion::Safe(slot))
 }
 
 fn explain_uncommitted(view: QuestionContext, slot: LogEntryRef, own: Option<Term>) -> QuestionAnswer {

@@ -2,7 +2,7 @@
 
 use super::fault_model_compliance::is_harmless_deletion;
 use super::suggestions::why;
-use super::{LogEntryRef, QuestionAtEvent, RunQuestion};
+use super::{LogEntryRef, QuestionAtEvent, RunQuestion, ServerWhyQuestion};
 use crate::check::Violation;
 use crate::explain::{
     ClusterProgressObstacle, EventSentence, LogEntriesChange, SentenceClaim, list_sentences, written_entry,
@@ -91,6 +91,9 @@ pub(crate) fn ask_about(situation: ClusterProgressObstacle) -> RunQuestion {
         ClusterProgressObstacle::TwoLeaders { .. } => RunQuestion::Believes,
         ClusterProgressObstacle::ClientWaits { .. } => RunQuestion::Client(ClientId::PERSON),
         ClusterProgressObstacle::SplitVote { term } => RunQuestion::Term(term),
+        ClusterProgressObstacle::CannotWin { candidate } => {
+            RunQuestion::Server(ServerWhyQuestion::WINS, candidate)
+        }
         _ => RunQuestion::Progress,
     }
 }

@@ -297,7 +297,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
             "S1 has written its snapshot up to entry 5 to disk. It discards the log entries that the snapshot covers (§7, D3.8).",
             "a snapshot up to entry 5 and no log entries",
             "S3 receives bytes 0–19 of S",
-            "S3 needs the snapshot from byte 20 on, so S",
+            "learns that S3 needs the snapshot from byte 20 on. It sends",
             "'s snapshot up to entry 5. It does not have the snapshot's last entry, so it discards its whole log (§7).",
             "'s snapshot up to entry 5 to disk. It sends its reply to S",
         ],
@@ -369,7 +369,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
         },
         expected: &[
             "S1 appends a request for a session to its log as entry 3.",
-            "S1 has opened a session for C1, which now sends its command to S1 (D6.3).",
+            "S1's reply reaches C1: the session is open. C1 now sends its command to S1 (D6.3).",
             "It skips a duplicate command, which it has already applied",
         ],
     },
@@ -392,7 +392,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
         },
         expected: &[
             "It skips a command that has no session",
-            "S1 tells C1 that its session has expired. C1 asks S1 for a new one (D6.3).",
+            "S1's reply reaches C1: the session has expired. C1 asks S1 for a new one (D6.3).",
         ],
     },
     ExpectedSentencesCase {

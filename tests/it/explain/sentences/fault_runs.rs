@@ -269,7 +269,7 @@ fn a_joint_majority_a_learner_and_a_leader_outside_are_named_when_an_entry_is_no
     assert_eq!(
         why(&run, 4),
         "As far as S1 knows, no server has stored entry 4 yet. To be committed, it must be stored by 2 of the 2 new voters and 2 of the 3 old \
-         voters. No acknowledgement has come from S1, S2, S3, S4 and S5 (§5.3, §6)."
+         voters. No acknowledgement has come from S1 (still writing to disk), S2, S3, S4 and S5 (§5.3, §6)."
     );
     later(&mut run, 1000);
     let mut run = Run::from_start(&Setup::new(3, 7), StartState::State(THREE.into())).unwrap();

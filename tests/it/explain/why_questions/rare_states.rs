@@ -290,6 +290,6 @@ fn the_entry_of_a_deposed_leader_is_reported_to_have_too_few_copies() {
     says(
         &run,
         RunQuestion::Committed(slot_of(1, 1)),
-        "only on S1 and S2, and committing it takes 3 of 5 voters.",
+        "reached only S1 and S2, and committing it takes 3 of 5 voters.",
     );
 }

@@ -46,17 +46,15 @@ impl Judge<'_> {
                 self.run.world().options().check_quorum && before.is_leader() && !now.is_leader()
             }
             "story-still-heard" => {
-                let listeners = self.running().map(|it| it.node.id()).collect::<ServerSet>();
-                is_quorum(
-                    now.configuration(),
-                    listeners.minus(self.run.world().network().cuts()[now.id().slot()]),
-                )
+                let listeners =
+                    self.running().map(|it| it.node.id()).filter(|id| self.is_open(now.id(), *id));
+                is_quorum(now.configuration(), listeners.collect())
             }
             "story-knew-no-leader" => before.leader().is_none() && self.heard_nothing(before),
             "story-no-majority" => {
                 matches!(before.role(), Role::Candidate { .. } | Role::PreCandidate { .. })
             }
-            "event-after-split-vote" => self.stays_undecided(Term(said.number("term"))),
+            "event-after-split-vote" => self.is_split(Term(said.number("term"))),
             "story-has-pre-votes" => {
                 campaigns() && matches!(self.body()?, MessageBody::PreVoteReply { granted: true, .. })
             }

@@ -20,7 +20,18 @@ impl Judge<'_> {
         let was_committed =
             |index| self.run.checker().committed_at(index).map(|it| it.0) == before.log().term_at(index);
         Some(match said.0.name() {
-            "story-stores" => from > old_last.0 && stores("entries"),
+            "story-adds" => from > old_last.0 && stores("entries"),
+            "story-stores" => {
+                // While time is stopped, the write is the next event.
+                let mut run = self.run.clone();
+                run.run_until(run.world().now_us());
+                let is_on_disk = |id| run.world().server(id).unwrap().node.durable_index().0 >= last;
+                from > old_last.0 && stores("entries") && is_on_disk(now.id())
+            }
+            "story-waits-for-disk" => said
+                .servers("servers")
+                .iter()
+                .all(|id| self.round.events().iter().any(|it| it.server == Some(id) && it.waiting > 0)),
             "deed-appended" => now.is_leader() && said.number("index") == last && stores("command"),
             "story-writes-slowly" => stores("entries") && !self.server(now.id()).waiting.is_empty(),
             "story-catches-up" => self.run.checker().committed().0 >= from && stores("entries"),
@@ -42,7 +53,8 @@ impl Judge<'_> {
                     && said.has("both") == now.configuration().is_joint()
             }
             "story-resends" => {
-                matches!(self.run.event(self.round.last().causes[0]?)?.what, EventKind::Fired { .. })
+                self.server(said.server("leader")).up
+                    && matches!(self.run.event(self.round.last().causes[0]?)?.what, EventKind::Fired { .. })
             }
             "story-moves-on" => {
                 names(&said.text("entry"), now, last, last)

@@ -51,6 +51,55 @@ impl Judge<'_> {
         })
     }
 
+    /// Judges why a client gets no answer, and that an answer or another message has outlived its sender.
+    pub(super) fn giving_up(&self, said: Said) -> Option<bool> {
+        let event = self.round.last();
+        let mut earlier = self.run.events().iter().rev().skip(1);
+        if said.0.name() == "event-sent-before-crash" {
+            let EventKind::Delivered { message, .. } = event.what else { return Some(false) };
+            let sender = said.server("server");
+            let mut in_flight = earlier.take_while(|it| it.at_us >= message.sent_us);
+            return Some(
+                message.from.server() == Some(sender)
+                    && in_flight.any(|it| {
+                        it.server == Some(sender) && it.change.as_ref().is_some_and(|it| !it.after.up)
+                    }),
+            );
+        }
+
+        let client = event.finished.as_ref()?.client;
+        let is_asked = |id| {
+            let sent = earlier.clone().flat_map(|it| it.sent.iter().rev());
+            let last = sent.into_iter().find(|it| it.from == Endpoint::Client(client));
+            [client.local_server(), last.and_then(|it| it.to.server())].contains(&Some(id))
+        };
+        Some(match said.0.name() {
+            "story-server-stopped" => {
+                let server = self.server(said.server("server"));
+                is_asked(server.node.id())
+                    && said.reason(&[("is down", !server.up), ("is paused", server.paused)])?
+            }
+            "story-no-one-leads" => self.running().all(|it| !it.node.is_leader()),
+            "story-leader-isolated" => {
+                let leader = said.server("leader");
+                self.node(leader).is_leader() && !self.has_majority(leader)
+            }
+            "story-leader-unreachable" => {
+                let leader = said.server("leader");
+                self.node(leader).is_leader() && !self.reached(client.local_server()?).contains(leader)
+            }
+            "story-request-lost" => earlier.any(|it| {
+                let EventKind::Dropped { message, reason, .. } = it.what else { return false };
+                let ends = [message.from, message.to];
+                it.at_us >= event.finished.as_ref().unwrap().called_us
+                    && reason != DropReason::Down
+                    && ends.contains(&Endpoint::Client(client))
+                    && ends.contains(&Endpoint::Server(said.server("server")))
+            }),
+            _ => return None,
+        })
+    }
+
     pub(super) fn action(&self, said: Said) -> Option<bool> {
         let EventKind::Acted { action, .. } = &self.round.last().what else { return None };
         let sites = wavetank::sim::sites::SiteLayout::from_world(self.run.world());

@@ -26,6 +26,7 @@ impl Judge<'_> {
                     && stays(self.run, now.id(), |later| later.term() != now.term() || !later.is_leader())
             }
             "situation-needs" => said.number("enough") == u64::from(now.configuration().voters.len() / 2 + 1),
+            "situation-all-lost" => self.is_all_lost(),
             "situation-replaced" => {
                 self.node(said.server("new")).is_leader() && now.term().0 < said.number("term")
             }
@@ -36,7 +37,7 @@ impl Judge<'_> {
                 let old = self.node(said.server("old"));
                 old.term().0 < said.number("term") && never_commits(old, old.log().last_index().0 + 1)
             }
-            "situation-split" => self.stays_undecided(Term(said.number("term"))),
+            "situation-split" => self.is_split(Term(said.number("term"))),
             "situation-next-election" => self.run.checker().leader_of(now.term()).is_none(),
             _ => return None,
         })
@@ -115,6 +116,12 @@ impl Judge<'_> {
     fn after_write(&self, leader: &Node, holds: impl Fn(&Run) -> bool) -> bool {
         let mut run = self.run.clone();
         let client = Some(ClientId::local_to(leader.id()));
+        let ids = || self.run.world().ids();
+        for (from, to) in ids().flat_map(|from| ids().map(move |to| (from, to))) {
+            if loses_all(self.run, from, to) {
+                let _ = run.act(Action::SetLink { from: Some(from), to: Some(to), link: Default::default() });
+            }
+        }
         for action in [
             Action::Calm,
             Action::Manual { on: false },
@@ -162,7 +169,19 @@ impl Judge<'_> {
                 !self.reached(leader().id()).contains(it.id())
                     && self.names_any(said, leader(), it.commit().0 + 1, leader().commit().0)
             }),
-            "story-needs-links" => self.run.world().network().any_cut(),
+            "story-needs-links" => {
+                let ids = || self.run.world().ids();
+                ids().any(|from| ids().any(|to| !self.is_open(from, to)))
+            }
+            "story-unsaved" => {
+                let leader = leader();
+                let rest = self.reached(leader.id()).minus(said.servers("servers"));
+                leader.is_leader()
+                    && self.has_majority(leader.id())
+                    && !is_quorum(leader.configuration(), rest)
+                    && all(&|it| it.durable_index() <= leader.commit() && last(it) > leader.commit().0)
+            }
+            "story-needs-disks" => self.running().any(|it| !it.disk.queue.is_empty()),
             "story-needs-repair" => {
                 let it = self.node(said.server("server"));
                 let winner = self.run.checker().committed_at(it.log().last_index());

@@ -80,21 +80,30 @@ pub(crate) fn disk_settings(
 
 /// Whether the disk of the event's server is slow or stalled, judged by the last thing that happened to it.
 pub(crate) fn is_slow(event: &Event, scene: EventDescriptionContext) -> bool {
+    let stall_end_us = |other: &Event| match other.what {
+        EventKind::Acted { action: Action::StallDisk { server, for_us }, refused: None }
+            if event.server == Some(server) =>
+        {
+            Some(other.at_us.saturating_add(for_us))
+        }
+        _ => None,
+    };
+    let stall_ends_us = || scene.before(event.id).filter_map(stall_end_us);
     let sign = |other: &Event| match &other.what {
         EventKind::Acted { action: Action::SetDisk { server, fsync, .. }, refused: None }
             if event.server == Some(*server) =>
         {
-            Some(fsync.is_some_and(|range| range.max_us >= SLOW_US))
-        }
-        EventKind::Acted { action: Action::StallDisk { server, for_us }, refused: None }
-            if event.server == Some(*server) =>
-        {
-            (other.at_us.saturating_add(*for_us) > event.at_us).then_some(true)
+            Some(
+                fsync.is_some_and(|range| range.max_us >= SLOW_US)
+                    || stall_ends_us().next() > Some(event.at_us),
+            )
         }
         EventKind::Synced { .. } if other.server == event.server => {
-            write_cause(other, scene).map(|(cause, _)| other.at_us - cause.at_us >= SLOW_US)
+            let is_long = other.at_us - write_cause(other, scene)?.0.at_us >= SLOW_US;
+            // A write that only waited for the end of a stall says nothing about the next one.
+            (!is_long || !stall_ends_us().any(|end_us| end_us == other.at_us)).then_some(is_long)
         }
-        _ => None,
+        _ => (stall_end_us(other)? > event.at_us).then_some(true),
     };
 
     scene.before(event.id).take(LOOK_BACK).find_map(sign) == Some(true)

@@ -69,12 +69,7 @@ fn describe_deed(run: &Run, event: &Event, deed: Deed) -> Option<Note> {
         Deed::Appends(span) => return describe_entries(run, event, "appends", span),
         Deed::Commits(span) => return describe_entries(run, event, "commits", span),
         Deed::Replicates(Replication { stored: Some(span), deleted, .. }) => {
-            return describe_entries(
-                run,
-                event,
-                if deleted.is_some() { "overwrites" } else { "stores" },
-                span,
-            );
+            return describe_entries(run, event, if deleted.is_some() { "overwrites" } else { "adds" }, span);
         }
         Deed::Applies(_) | Deed::Replicates(Replication { learned: Some(_), .. }) => {
             let ServerStateChange { before, after, .. } = event.change.as_ref()?;

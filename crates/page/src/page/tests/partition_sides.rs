@@ -162,7 +162,7 @@ fn a_headline_stays_long_enough_to_be_read_and_the_key_events_tell_the_same_line
     tab.play_until(|| headline(&tab).contains("commits x = 1"));
 
     tab.perform("previous-caption");
-    let stored = "S1, S2, S3 and S5 store x = 1";
+    let stored = "S1, S2, S3 and S5 add x = 1 to their logs";
     assert_eq!(tab.render().text(".caption-text"), format!("{stored}."));
     tab.run().play();
     tab.play_until(|| of_servers(&state(&tab), "commit") == [1; 5]);

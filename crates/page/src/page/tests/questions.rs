@@ -152,7 +152,7 @@ fn a_clients_request_is_told_from_its_call_to_its_outcome() {
     let page = select(&open_recorded("the write is committed"), SelectedItem::Client(ClientId::PERSON));
     page.assert_says(".answer-text", " ms, C1 learned that x = 1 was carried out.");
     let mut life = page.texts("#details [data-event]").into_iter();
-    for step in [" sends ", " appends ", " commits ", " tells C1 that x = 1 succeeded"] {
+    for step in [" sends ", " appends ", " commits ", " reaches C1: x = 1 succeeded"] {
         assert!(life.any(|text| text.contains(step)), "{step}");
     }
 }

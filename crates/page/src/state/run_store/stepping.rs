@@ -242,7 +242,10 @@ mod tests {
                 Vec::from_iter(story(run)[told..].iter().map(|line| line.headline(run).text))
             });
             assert_eq!(Vec::from_iter(stops[1..].iter().map(|(_, text)| text.clone())), lines, "seed {seed}");
-            assert!(lines.iter().any(|line| line.ends_with("store x = 1")), "seed {seed}: {lines:#?}");
+            assert!(
+                lines.iter().any(|line| line.ends_with("add x = 1 to their logs")),
+                "seed {seed}: {lines:#?}"
+            );
 
             for stop in stops.into_iter().rev() {
                 run_store.step_back();

@@ -185,7 +185,7 @@ fn a_pause_shows_the_caption_of_its_moment() {
     });
     assert!(run_store.caption(None).unwrap().text.contains("appends"));
     run_store.pause();
-    assert!(run_store.caption(None).unwrap().text.contains("store"));
+    assert!(run_store.caption(None).unwrap().text.contains(" add"));
 }
 
 #[test]
