@@ -55,6 +55,7 @@ const STEPS = [
     await page.keyboard.type(`${write}\n`);
     await playUntil(page, (old) => window.wavetank.state().leaders.length === 2 && document.querySelector(`[data-log=${old}] .cell.open`), old);
     assert.equal(await page.locator(`[data-log=${old}] .cell.open .cell-text`).textContent(), write);
+    await playUntil(page, (old) => !document.querySelector(`[data-log=${old}] .log-note`).textContent.includes("writing"), old);
     assert.equal(await page.locator(`[data-log=${old}] .log-note`).textContent(), "on 1 of 5, needs 3");
 
     await page.keyboard.type(rival);

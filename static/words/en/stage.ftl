@@ -305,7 +305,7 @@ log-applied-short = applied commands
 log-key = filled = known committed
 log-key-short = filled = committed
 log-key-grey-short = grey = committed
-log-key-grey = grey = committed; this server crashed
+log-key-grey = grey = committed, but not known here
 log-values = Values
 log-term = term
 log-no-command = no command
@@ -318,6 +318,7 @@ log-newer = Show newer entries
 log-needs = on { $have } of { $of }, needs { $needs }
 log-needs-entry = entry { $index } { $words }
 log-needs-replies = on { $have } of { $of }, awaiting replies
+log-needs-writes = on { $have } of { $of } disks, { $writing } writing
 log-needs-joint = on { $old } of { $olds } old, { $new } of { $news } new
 log-needs-term = entry { $index } waits for a term { $term } entry
 log-disk-lost = disk lost

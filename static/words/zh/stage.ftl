@@ -260,7 +260,7 @@ log-applied-short = 已应用的命令
 log-key = 实心 = 已知已提交
 log-key-short = 实心 = 已提交
 log-key-grey-short = 灰色 = 已提交
-log-key-grey = 灰色 = 已提交；这台服务器崩溃过
+log-key-grey = 灰色 = 已提交，但这台服务器还不知道
 log-values = 值
 log-term = 任期
 log-no-command = 无命令
@@ -271,6 +271,7 @@ log-newer = 显示更新的条目
 log-needs = 已有 { $have }/{ $of }，需要 { $needs }
 log-needs-entry = 条目 { $index }：{ $words }
 log-needs-replies = 已复制到 { $have }/{ $of }，等待确认
+log-needs-writes = 已写盘 { $have }/{ $of }，{ $writing } 台在写
 log-needs-joint = 旧 { $old }/{ $olds }，新 { $new }/{ $news }
 log-needs-term = 条目 { $index } 等待任期 { $term } 的条目
 log-disk-lost = 磁盘已丢失

@@ -293,6 +293,9 @@ fn draw_commit_note(
             say!("log-needs", have = count.have, of = count.of, needs = count.needs())
         }
         CommitBlocker::Copies(count) => say!("log-needs-replies", have = count.have, of = count.of),
+        CommitBlocker::Writes { stored, writing } => {
+            say!("log-needs-writes", have = stored.have, of = stored.of, writing)
+        }
         CommitBlocker::Joint { old, new } => {
             say!("log-needs-joint", old = old.have, olds = old.of, new = new.have, news = new.of)
         }
@@ -302,7 +305,9 @@ fn draw_commit_note(
     // Earlier entries that are not committed may have more copies.
     let is_one_of_many = row.cells.iter().filter(|cell| !cell.committed).count() > 1;
     let words = match waiting {
-        CommitBlocker::Copies(_) if is_one_of_many => say!("log-needs-entry", index = row.last, words).into(),
+        CommitBlocker::Copies(_) | CommitBlocker::Writes { .. } if is_one_of_many => {
+            say!("log-needs-entry", index = row.last, words).into()
+        }
         _ => words,
     };
 

@@ -141,13 +141,21 @@ fn commit_blocker(world: &World, server: &Server) -> Option<CommitBlocker> {
 
     let has_it =
         |other: &&Server| !other.retired && other.node.log().term_at(log.last_index()) == Some(node.term());
-    let copies: ServerSet = world.servers().iter().filter(has_it).map(|other| other.node.id()).collect();
+    let holders = world.servers().iter().filter(has_it).map(|other| &other.node);
+    let copies: ServerSet = holders.clone().map(|other| other.id()).collect();
+    let on_disk = holders.filter(|other| other.durable_index() >= log.last_index());
+    let stored: ServerSet = on_disk.map(|other| other.id()).collect();
+
     let configuration = node.configuration();
-    let count = |voters| MajorityCount::new(copies, voters);
+    let count = |voters| MajorityCount::new(stored, voters);
+    let voters = count(configuration.voters);
+    let writing = copies.minus(stored).and(configuration.voters).len();
     Some(if configuration.is_joint() {
-        CommitBlocker::Joint { old: count(configuration.outgoing), new: count(configuration.voters) }
+        CommitBlocker::Joint { old: count(configuration.outgoing), new: voters }
+    } else if writing > 0 && voters.have < voters.needs() {
+        CommitBlocker::Writes { stored: voters, writing }
     } else {
-        CommitBlocker::Copies(count(configuration.voters))
+        CommitBlocker::Copies(voters)
     })
 }
 
@@ -402,6 +410,19 @@ mod tests {
         assert_eq!(
             [true, false].map(|it| numbered_text(&Payload::Command(command(it)))),
             ["#2 x = 1", "x = 1"]
+        );
+    }
+
+    #[test]
+    fn a_copy_counts_only_once_it_is_on_disk() {
+        let stalls = ["S3", "S4", "S5"].map(|server| format!("disk {server} stall 5s\nwait 0ms\n")).concat();
+        let script = format!("timeout S1\nwait 200ms\n{stalls}client S1 x = 1\nwait 200ms");
+        let played =
+            wavetank_learn::learn::lesson::scenario::play(&script, &wavetank_sim::sim::Setup::new(5, 1));
+        let run = played.unwrap().run;
+        assert_eq!(
+            commit_blocker(run.world(), &run.world().servers()[0]),
+            Some(CommitBlocker::Writes { stored: MajorityCount { have: 2, of: 5 }, writing: 3 })
         );
     }
 

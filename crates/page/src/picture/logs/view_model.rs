@@ -49,6 +49,8 @@ impl LogCellView {
 pub enum CommitBlocker {
     /// A majority of copies, and their replies (§5.3).
     Copies(MajorityCount),
+    /// The same, while too few copies are on disk and this many more are being written.
+    Writes { stored: MajorityCount, writing: u32 },
     /// A majority of the old and of the new voters (§6).
     Joint { old: MajorityCount, new: MajorityCount },
     /// An entry of the leader's own term, since entries of earlier terms are not committed by counting copies
