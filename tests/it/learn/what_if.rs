@@ -125,6 +125,33 @@ fn a_line_that_waits_tells_how_the_wait_ends() {
 }
 
 #[test]
+fn a_line_tells_what_happens_even_if_it_has_happened_before() {
+    let outcome = |script: &str, line: &str| {
+        let played = Transcript::play(script).unwrap();
+        played.lines.iter().find(|it| it.text == line).unwrap().words.join(" ")
+    };
+    let tie =
+        outcome(include_str!("../../../crates/learn/src/learn/examples/tied-vote.txt"), "until term(S3) = 3");
+    assert!(tie.contains("S3 times out again and becomes a candidate in term 3"), "{tie}");
+    let read =
+        outcome(include_str!("../../../crates/learn/src/learn/examples/outdated-read.txt"), "wait 40ms");
+    assert!(read.contains("which is stale"), "{read}");
+}
+
+#[test]
+fn nothing_new_happens_only_while_no_server_changes() {
+    for fault in ["crash S1", "partition S1 S2", "x = 1", "option loss 100%", "crash S1 S2 S3"] {
+        let played = play(&format!("timeout S1; wait 100ms; {fault}{}", "; wait 7ms".repeat(100)));
+        for (at, line) in played.lines.iter().enumerate() {
+            let events = played.run.events().iter();
+            let mut own = events.filter(|it| (played.count_events(at)..line.until).contains(&it.id.0));
+            let has_changed = own.any(|it| it.change.as_ref().is_some_and(|it| it.before != it.after));
+            assert!(!has_changed || line.words != ["Nothing new happens."], "{fault}: line {at}");
+        }
+    }
+}
+
+#[test]
 fn a_script_stops_before_an_impossible_line_and_keeps_the_rest() {
     for (lines, at, why) in [
         ("elect S1; crash S1; # Then; replicate S1; restart S1", 3, "S1"),

@@ -1,11 +1,12 @@
 //! Tells what came of one line of a script.
 
 use crate::console::ConsoleOutput;
-use crate::explain::end_sentence;
+use crate::explain::{EventDescriptionContext, end_sentence, sentence};
 use crate::i18n::say;
 use crate::learn::lesson::scenario::Scenario;
 use crate::learn::run_report::story_text;
-use crate::sim::{Action, EventId, EventKind};
+use crate::sim::{Action, Event, EventId, EventKind};
+use crate::story::has_deed;
 use crate::timeline::Run;
 use crate::why_questions::RunHeadline;
 use std::ops::Range;
@@ -92,34 +93,51 @@ fn tell_events(run: &Run, story: &[story_text::Line], events: Range<u64>) -> Vec
     let is_request = run
         .event(EventId(events.start))
         .is_some_and(|it| matches!(it.what, EventKind::Acted { action: Action::Submit { .. }, .. }));
-    let told = story.iter().filter(|told| told.events.first().is_some_and(|first| events.contains(first)));
+    // The votes or copies that one sentence tells may arrive during several lines.
+    let told = story.iter().filter(|told| {
+        let first_own = told.events.get(told.events.partition_point(|id| *id < events.start));
+        first_own.is_some_and(|id| events.contains(id))
+    });
     // A timeout or a delivery by hand is the event after its action.
     let is_by_hand =
         |id: u64| is_action(id) || id > events.start && is_action(id - 1) && time_of(id) == time_of(id - 1);
-    let has_result = |id: &u64| run.event(EventId(*id)).is_some_and(|it| it.finished.is_some());
-    let (mut own, mut news): (Vec<_>, Vec<_>) =
-        told.partition(|told| told.events.first().is_some_and(|first| is_by_hand(*first)));
+    let is_result = |told: &story_text::Line| {
+        let has_result = |id: &u64| run.event(EventId(*id)).is_some_and(|it| it.finished.is_some());
+        !told.is_routine && told.events.iter().any(has_result)
+    };
+    let (mut own, mut news): (Vec<_>, Vec<_>) = told.partition(|told| {
+        told.events.first().is_some_and(|first| events.contains(first) && is_by_hand(*first))
+    });
     // What a client learns is the outcome of its request. The steps on the way there are not.
-    let results =
-        own.iter().chain(&news).filter(|told| !told.is_routine && told.events.iter().any(has_result));
-    if let Some(result) = results.copied().next_back().filter(|_| is_request) {
+    if is_request && let Some(result) = own.iter().chain(&news).copied().rfind(|told| is_result(told)) {
         own = vec![result];
         news.clear();
     }
-    news.retain(|told| !told.is_routine);
 
-    let leading = match () {
-        () if !own.is_empty() => own,
-        // A line that only waits has no deed of its own, so its last news leads.
-        () if !is_action(events.start) => Vec::from_iter(std::mem::take(&mut news).pop()),
-        () => Vec::from_iter(news.drain(..news.len().min(1))),
-    };
+    // Routine is left out, unless the line has waited for it or has nothing else to tell.
+    let has_news = !own.is_empty() || news.iter().any(|told| !told.is_routine);
+    let routine = news.last().copied().filter(|last| {
+        last.is_routine && (!has_news || own.is_empty() && last.events.last() == Some(&(events.end - 1)))
+    });
+    news.retain(|told| !told.is_routine);
+    let is_wait = own.is_empty() && !is_action(events.start);
+    if own.is_empty() && !is_wait {
+        own.extend(news.drain(..news.len().min(1)));
+    }
+    // Of the earlier news, only what clients learn is kept.
+    let first_kept = news.len().saturating_sub(if is_wait { 1 } else { LAST_SENTENCES });
+    let kept = news.into_iter().enumerate().filter(|(at, told)| *at >= first_kept || is_result(told));
+    let mut news = Vec::from_iter(kept.map(|(_, told)| told).chain(routine));
+    news.drain(..news.len().saturating_sub(HEADLINES_MAX));
+
+    // A line that only waits has no deed of its own, so its news leads.
+    let leading = if own.is_empty() { std::mem::take(&mut news) } else { own };
     if leading.is_empty() {
-        return Vec::from_iter((!events.is_empty()).then(|| say!("script-nothing-new").into()));
+        return Vec::from_iter((!events.is_empty()).then(|| tell_minor_change(run, events)));
     }
     let headline =
         Vec::from_iter(leading.iter().take(HEADLINES_MAX).map(|told| end_sentence(&told.headline))).join(" ");
-    let latest = news.iter().skip(news.len().saturating_sub(LAST_SENTENCES)).map(|told| &told.headline);
+    let latest = news.iter().map(|told| &told.headline);
     // After the same action on several servers, the last one's details would seem to be about all of them.
     let kind_of = |told: &story_text::Line| match &run.event(EventId(*told.events.first()?))?.what {
         EventKind::Acted { action, .. } => Some(std::mem::discriminant(action)),
@@ -129,6 +147,18 @@ fn tell_events(run: &Run, story: &[story_text::Line], events: Range<u64>) -> Vec
         matches!(leading[..], [.., one, last] if kind_of(last).is_some() && kind_of(one) == kind_of(last));
     let details = if is_repeated { &[][..] } else { &leading[leading.len() - 1].details };
     [headline].into_iter().chain(details.iter().chain(latest).map(end_sentence)).collect()
+}
+
+/// Tells the last change among events that are all too small for the story, such as a write that reaches the disk.
+fn tell_minor_change(run: &Run, events: Range<u64>) -> String {
+    let changes =
+        |event: &Event| has_deed(event) || event.change.as_ref().is_some_and(|it| it.before != it.after);
+    match events.rev().filter_map(|id| run.event(EventId(id))).find(|event| changes(event)) {
+        Some(event) => {
+            end_sentence(RunHeadline::of_event(run, &sentence(event, EventDescriptionContext::of(run))).text)
+        }
+        None => say!("script-nothing-new").into(),
+    }
 }
 
 fn format_answer(answer: &ConsoleOutput) -> Vec<String> {
