@@ -37,6 +37,21 @@ fn a_client_learns_its_result_after_the_round_that_commits_it() {
     assert!(told.split_once("S1 commits x = 1").unwrap().1.contains("x = 1 succeeded"), "{told}");
 }
 
+#[test]
+fn a_run_says_if_it_ends_without_a_majority() {
+    for (faults, verdict) in [
+        (
+            "partition S4 S5\nwait 0ms\ncrash S1\nwait 1s",
+            "No server can reach a majority: no leader can be elected.",
+        ),
+        ("crash S1 S2 S3\nwait 1ms", "Only 2 of 5 servers are running: no leader can be elected."),
+    ] {
+        let script = write("script-no-majority", &format!("timeout S1\nwait 200ms\n{faults}"));
+        let told = expect_exit(&["run", &script], 0);
+        assert!(told.contains(verdict), "{told}");
+    }
+}
+
 fn result_of(file: &str) -> Value {
     serde_json::from_str(&wavetank(&["run", file, "--json"]).out).unwrap()
 }

@@ -1,6 +1,7 @@
 //! Sums up a run: its setup, its leaders and its commits.
 
 use crate::check::{PropertyChecker, Violation};
+use crate::explain::{end_sentence, find_lost_majority};
 use crate::i18n::{LocalizedTextArgument, all};
 use crate::raft::Rule;
 use crate::sim::notation::{self, ClusterStatePattern, UnreachableReason};
@@ -54,6 +55,11 @@ pub fn format_totals(recording: &Recording, world: &World, checker: &PropertyChe
         && world.server(last).is_some_and(|server| !server.up)
     {
         let _ = writeln!(text, "{last} is down at the end.");
+    }
+    if world.guest_ids().is_empty()
+        && let Some(obstacle) = find_lost_majority(world)
+    {
+        let _ = writeln!(text, "{}", end_sentence(obstacle.said(world)));
     }
 
     let _ = match checker.committed().0 {
