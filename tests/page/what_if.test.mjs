@@ -130,7 +130,7 @@ test("outcomes follow the language, and a stored script is offered again, or goe
   assert.equal(`${(await texts(page)).join("\n")}\n`, STORY);
 });
 
-test("pasted and dropped lines play, prose gets a sample, and too long a script is refused", async (t) => {
+test("pasted and dropped lines play, prose changes nothing, and too long a script is refused", async (t) => {
   const page = await open(t, { ...STILL, permissions: ["clipboard-read", "clipboard-write"] });
   await page.locator(".ask input").focus();
   await paste(page, "x = 1\nkill S4");
@@ -143,8 +143,8 @@ test("pasted and dropped lines play, prose gets a sample, and too long a script 
   await paste(page, "state S1:L2 12 / S2:F2 12 / S3:F2 1\nelect S3");
   assert.deepEqual(await statuses(page), ["played", "played"]);
   await paste(page, "S1 sends an entry only to S2, then it crashes, and S3 is elected by S4 and S5.");
-  await page.getByText("Wavetank reads commands, not prose").waitFor();
-  assert.match((await texts(page))[0], /^# What if/);
+  await page.getByText("Wavetank can't answer a question in prose").waitFor();
+  assert.deepEqual(await texts(page), ["state S1:L2 12 / S2:F2 12 / S3:F2 1", "elect S3"]);
 
   const drop = (text) =>
     page.evaluate((content) => {

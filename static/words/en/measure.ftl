@@ -172,17 +172,6 @@ measure-advise-failover = Use the “failover” experiment to see these electio
 measure-no-election = There is no result because this cluster can't elect a leader. In { $count } trials that began without one, none was elected within { $limit }.
 measure-local-majority = The leader's site has a majority, so a write doesn't have to wait for another site.
 measure-advise-leader = Use “leader” to put the leader in another site.
-measure-model = The { $name } preset is only a model. In the real system, { $system ->
-    [etcd] a slow disk on the leader delays every write and can cause elections by delaying heartbeats. A follower forwards writes instead of redirecting the client, and a paused server does not time out
-    [hashicorp] a follower checks for silence only periodically, so a failover takes longer. A leader keeps sending heartbeats while its disk stalls, and it steps down after 500 ms without a majority
-    [raft-rs] the program chooses the length of a tick, which is 100 ms here
-    [ovsdb] a server that has voted for another candidate says so, instead of staying silent
-    [nats] the vote of a server with an empty log counts only if all servers vote, whatever the candidate's log
-    [libraft] a single voter becomes the leader without an election, and since version 0.17 new leaders append a no-op
-    [pysyncobj] a leader steps down after 30 s without a majority, and a follower deletes everything after prevLogIndex
-    [openraft] a term can have several leaders, and a follower is sent one message at a time
-   *[little_raft] a server forgets its term and vote in a crash
-}.
 measure-no-load = Bandwidth and processor time are not simulated. In a real cluster, each added server means more work for the leader.
 measure-event-limit = The simulator stopped { $count } of { $trials } trials at its limit of { $most } events.
 measure-gave-up = The client gave up in { $count } of { $trials } trials.

@@ -227,7 +227,7 @@ story-heartbeats = Each heartbeat resets a follower's timer, so no election star
 story-leads-without = { $leader } is leader in term { $term } without replies from { $absent }: { $share } are enough
 story-can-commit = { $any ->
     [yes] It has every committed entry and can reach a majority to commit more
-   *[no] It can reach a majority, so it can commit writes
+   *[no] It can reach a majority, which it needs to commit writes
 }
 story-duplicate = { $session ->
     [yes] The log has { $command } { $copies } times, but a duplicate is skipped

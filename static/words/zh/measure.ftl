@@ -175,17 +175,6 @@ measure-advise-failover = 实验“failover”可以显示它的选举。
 measure-no-election = 这个集群选不出领导者，所以没有结果。在没有领导者的 { $count } 次试验中，都未能在 { $limit } 内选出领导者。
 measure-local-majority = 领导者所在的站点已有多数派，因此写入无需等待其他站点。
 measure-advise-leader = 用“leader”可把领导者放到其他站点。
-measure-model = 预设 { $name } 只是一个模型。在真实系统中，{ $system ->
-    [etcd] 领导者的磁盘过慢会拖慢每次写入，还可能推迟心跳并引发选举。跟随者会转发写入而不是重定向客户端，而被暂停的服务器不会超时
-    [hashicorp] 跟随者只是定期检查是否失联，因此故障转移更慢。领导者在磁盘停滞时仍发送心跳，并在失去多数派 500 ms 后退位
-    [raft-rs] tick 的长度由程序决定，这里取 100 ms
-    [ovsdb] 已投票给其他候选人的服务器会明确回复，而不是保持沉默
-    [nats] 无论候选人的日志如何，日志为空的服务器的选票只有在所有服务器都投票时才算数
-    [libraft] 唯一的投票成员无需选举即可成为领导者，并且从 0.17 版起新领导者会追加空操作
-    [pysyncobj] 领导者在失去多数派 30 s 后退位，跟随者会删除 prevLogIndex 之后的所有条目
-    [openraft] 一个任期可以有多个领导者，并且每次只向跟随者发送一条消息
-   *[little_raft] 服务器崩溃时会忘记任期和投票
-}。
 measure-no-load = 没有模拟带宽和处理器时间。每增加一台服务器，真实的领导者就有更多工作。
 measure-event-limit = { $trials } 次试验中有 { $count } 次因达到 { $most } 个事件的上限而被模拟器停止。
 measure-gave-up = { $trials } 次试验中有 { $count } 次客户端放弃了。

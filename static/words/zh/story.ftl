@@ -150,7 +150,7 @@ story-heartbeats = 每次心跳都会重置跟随者的计时器，所以只要�
 story-leads-without = { $leader } 收不到 { $absent } 的回复，仍领导任期 { $term }：{ $share }已经足够
 story-can-commit = { $any ->
     [yes] 它拥有所有已提交的条目，也有多数派来继续提交
-   *[no] 它有多数派，所以可以提交写入
+   *[no] 它能联系到多数派，这是提交写入所必需的
 }
 story-duplicate = { $session ->
     [yes] { $command } 在日志中出现了 { $copies } 次，但重复的会被跳过

@@ -201,4 +201,8 @@ fn code_is_upcoming_until_its_stages_pass_in_one_language() {
     assert_eq!(learner.upcoming(), "?write&stages=1-2");
     learner.code.record_pass(javascript, CourseStage::Vote, "earlier");
     assert_eq!(learner.upcoming(), "votes");
+
+    assert_eq!(learner.rows[1].count_outdated_stages(&learner.code), 2);
+    learner.code.restore_passing(javascript, CourseStage::Win);
+    assert_eq!(learner.rows[1].count_outdated_stages(&learner.code), 0);
 }
