@@ -67,7 +67,11 @@ fn split_votes_fail_only_a_server_whose_timeouts_barely_vary() {
     let drawn_once = "-class Server:\n+import random\n+class Server:\n@\n\
                       -        self.last_applied = 0\n+        self.last_applied = 0\n\
                       +        self.timeout = random.choice([150, 300])\n@\n";
-    assert_eq!(failure(&format!("{drawn_once}{}", with_timeout("self.timeout")), CourseStage::Commit), None);
+    let hunks = format!("{drawn_once}{}", with_timeout("self.timeout"));
+    // In stage 3 one server is cut off, and in stage 5 some logs are behind.
+    for stage in [CourseStage::Lead, CourseStage::Commit] {
+        assert_eq!(failure(&hunks, stage), None);
+    }
 }
 
 mod slow {

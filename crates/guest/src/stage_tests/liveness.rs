@@ -44,8 +44,12 @@ fn elect_from<H: GuestHost>(trial: &mut GuestTestRun<H>, least: Term) -> Option<
     let first_term = highest_term(trial);
     let mut is_elected = trial.wait(patience_us, |trial| leader(trial).is_some());
     if !is_elected && highest_term(trial) > first_term && can_lose_by_chance(trial) {
-        give_head_start(trial);
-        is_elected = trial.wait(patience_us, |trial| leader(trial).is_some());
+        // A server may be unable to win, because it is cut off or its log is behind.
+        let servers: Vec<ServerId> = running(trial).map(|server| server.node.id()).collect();
+        is_elected = servers.into_iter().any(|favourite| {
+            give_head_start(trial, favourite);
+            trial.wait(trial.timing().longest_us, |trial| leader(trial).is_some())
+        });
     }
 
     if !is_elected {
@@ -67,11 +71,8 @@ fn can_lose_by_chance<H: GuestHost>(trial: &GuestTestRun<H>) -> bool {
     H::JUDGES_TIMERS && timing.spread_us() >= timing.scale_short(SPREAD_MIN_US)
 }
 
-/// Pauses the rivals of the server with the most up-to-date log, until it has just begun an election that they
-/// can't contest.
-fn give_head_start<H: GuestHost>(trial: &mut GuestTestRun<H>) {
-    let log_end = |server: &&Server| (server.node.log().last_term(), server.node.log().last_index());
-    let Some(favourite) = running(trial).max_by_key(log_end).map(|server| server.node.id()) else { return };
+/// Pauses a server's rivals until it has just begun an election that they can't contest.
+fn give_head_start<H: GuestHost>(trial: &mut GuestTestRun<H>, favourite: ServerId) {
     let rivals: Vec<ServerId> = running(trial).map(|it| it.node.id()).filter(|id| *id != favourite).collect();
     // Each rival's timer runs out during the pause, which takes it one term further.
     let contested = highest_term(trial).next();
