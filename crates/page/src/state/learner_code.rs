@@ -13,7 +13,7 @@ pub enum StageStatus {
     NotPassed,
     /// The stage's last test passed, but the code has changed since.
     Outdated,
-    /// The current code has passed it.
+    /// The current code has passed it, or a later stage, which includes its tests.
     Passed,
 }
 
@@ -175,7 +175,7 @@ impl LearnerCodeStore {
 
     pub fn status(&self, language: ProgrammingLanguage, stage: CourseStage) -> StageStatus {
         let own = &self.slots[find_slot(language)].own;
-        if own.code.is_some() && own.passing_code[to_index(stage)] == own.code {
+        if own.code.is_some() && own.passing_code[to_index(stage)..].contains(&own.code) {
             StageStatus::Passed
         } else if own.passed.contains(&stage) {
             StageStatus::Outdated
@@ -268,11 +268,11 @@ impl LearnerCodeStore {
         });
     }
 
-    /// Marks a stage as passed, and keeps the code that passed it.
+    /// Marks a stage and the earlier ones as passed, and keeps the code that passed it.
     pub fn record_pass(&mut self, language: ProgrammingLanguage, stage: CourseStage, code: &str) {
         self.change(language, |own| {
             own.passed =
-                CourseStage::ALL.into_iter().filter(|it| *it == stage || own.passed.contains(it)).collect();
+                CourseStage::ALL.into_iter().filter(|it| *it <= stage || own.passed.contains(it)).collect();
             own.passing_code[to_index(stage)] = Some(code.into());
         });
     }
@@ -281,8 +281,11 @@ impl LearnerCodeStore {
     pub fn record_failure(&mut self, language: ProgrammingLanguage, stage: CourseStage, code: &str) {
         self.change(language, |own| {
             own.passed.retain(|it| *it != stage);
-            if let Some(old) = own.passing_code[to_index(stage)].take_if(|old| old == code) {
-                own.keep_as_earlier(old);
+            for later in CourseStage::ALL.into_iter().filter(|it| *it >= stage) {
+                if let Some(old) = own.passing_code[to_index(later)].take_if(|old| old == code) {
+                    own.passed.retain(|it| *it != later);
+                    own.keep_as_earlier(old);
+                }
             }
         });
     }

@@ -62,7 +62,7 @@ fn a_tick_returns_with_its_code_unless_that_code_has_failed_since() {
     let mut code: LearnerCodeStore = open_tab(&storage);
     let status = || open_tab::<LearnerCodeStore>(&storage).status(PYTHON, CourseStage::Vote);
     code.edit(PYTHON, "", "votes");
-    code.record_pass(PYTHON, CourseStage::Vote, "votes");
+    code.record_pass(PYTHON, CourseStage::Win, "votes");
     code.edit(PYTHON, "votes", "votes twice");
     assert_eq!(status(), StageStatus::Outdated);
     code.edit(PYTHON, "votes twice", "votes");
@@ -147,7 +147,7 @@ fn a_link_cancels_the_job_and_passes_no_stage_for_the_learner() {
     pass(&mut store, "tested", &mut code);
     store.follow_link(None);
     assert_eq!(store.outcome, LearnerCodeTestOutcome::Passed(CourseStage::Win, PagePassReport::default()));
-    assert_eq!(storage.get("server.python.passed").as_deref(), Some("2"));
+    assert_eq!(storage.get("server.python.passed").as_deref(), Some("12"));
     assert_eq!(code.restorable_stages(PYTHON), [CourseStage::Win]);
     assert_eq!(open_tab::<WriteServerStore>(&storage).stage, CourseStage::Win);
 }
@@ -159,8 +159,8 @@ fn an_assignment_opens_at_its_first_stage_that_is_not_passed() {
     let mut store: WriteServerStore = open_tab(&storage);
     let assigned = EditorContent::Assigned(StageRange::parse("2-4").unwrap());
     let table = [
-        (CourseStage::Lead, CourseStage::Win),
-        (CourseStage::Win, CourseStage::Follow),
+        (CourseStage::Vote, CourseStage::Win),
+        (CourseStage::Lead, CourseStage::Follow),
         (CourseStage::Follow, CourseStage::Follow),
     ];
     for (passed, opened) in table {

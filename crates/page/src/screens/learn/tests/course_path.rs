@@ -198,6 +198,7 @@ fn code_is_upcoming_until_its_stages_pass_in_one_language() {
 
     learner.code.record_pass(python, CourseStage::Vote, "earlier");
     learner.code.record_pass(javascript, CourseStage::Win, "earlier");
+    learner.code.record_failure(javascript, CourseStage::Vote, "later");
     assert_eq!(learner.upcoming(), "?write&stages=1-2");
     learner.code.record_pass(javascript, CourseStage::Vote, "earlier");
     assert_eq!(learner.upcoming(), "votes");

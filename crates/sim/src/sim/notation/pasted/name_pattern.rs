@@ -149,7 +149,8 @@ impl ServerRowPattern {
         let is_blank = row.evidence() == LogEvidence::Blank;
         let is_digit = row.log.len() == 1 && numbers(row).len() == 1;
         // `Round: 1` looks just like `Gamma: 1`, but not like `Gamma: [1]` or `Gamma (term 2): 1`.
-        let is_bare_number = row.log.parse::<u64>().is_ok() && row.facts.is_empty() && !row.text.contains('[');
+        let is_bare_number =
+            row.log.parse::<u64>().is_ok() && row.facts.is_empty() && !row.text.contains('[');
         if let Some(series) = &self.series {
             if self.is_in_series(row) {
                 return is_outermost && is_bare_number && !series.is_numbered && !self.has_neighbour(row);
