@@ -32,7 +32,8 @@ test("a pasted log opens, and other text gets a message", async (t) => {
   await paste("good morning");
   await dialog(page).getByText("The pasted text is not a Raft log").waitFor();
   await paste("2026-03-09 09:00:01.000000 I | raft: a1 became leader at term 4");
-  await dialog(page).locator(".foreign-now", { hasText: "a1 becomes the leader of term 4" }).waitFor();
+  await dialog(page).getByRole("button", { name: "a1 becomes the leader of term 4" }).waitFor();
+  assert.match(await dialog(page).locator(".foreign-now").textContent(), /pasted text, line 1/);
 });
 
 test("a server is chosen on the stage or in the list, and pointing at it lights it everywhere", async (t) => {
