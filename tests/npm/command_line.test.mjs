@@ -25,7 +25,7 @@ const FILES = {
   "class/ada.json": JSON.stringify({ lessons: [{ lesson: `course/quiz.md@${version}`, answers: [[0, { chosen: 0, right: 0 }]] }] }),
   "idle.json": JSON.stringify({ lessons: [] }),
   "old.csv": "earlier\n",
-  "story.txt": "servers 3\nelect S1 by S2\npropose S1 x = 1 # first\nstatus\nexpect leaders = 1\n",
+  "story.txt": "servers 3\nelect S1 by S2\npropose S1 x = 1 to S2 # first\nstatus\nexpect leaders = 1\n",
   "astray.txt": "elect S1 by S2\nexpect leaders = 1\n",
 };
 

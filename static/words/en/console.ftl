@@ -270,11 +270,9 @@ console-not-a-site = ‘{ $word }’ is not a site. Write A, B or C.
 
 ## Lines that work, but were probably meant otherwise
 
-console-tail = { $tail ->
-    [comment] The text after # is part of the value ‘{ $value }’. Put the comment on a line of its own, or put the value in quotes.
-    [command] The whole of ‘{ $value }’ is one value. Put each command on a line of its own, or put the value in quotes.
-   *[receiver] The whole of ‘{ $value }’ is one value. To choose who gets an entry, write ‘replicate S1 to S2’ on the next line.
-}
+console-semicolon = Put each command on a line of its own. If the semicolon is part of a value, put that value in quotes.
+console-comment-as-value = The value is missing because # begins a comment. If the # is part of the value, put the value in quotes.
+console-receiver-in-value = The whole of ‘{ $value }’ is one value. To choose who gets an entry, write ‘replicate S1 to S2’ on the next line.
 console-odd-write = This sets the key ‘{ $key }’ to ‘{ $value }’. Did you mean ‘{ $near }’?
 console-key-with-space = This sets the key ‘{ $key }’ to ‘{ $value }’. A key with spaces needs quotes, as in ‘{ $near }’.
 console-taken-as-setup = This sets the key ‘{ $key }’. To set up the cluster, begin the file with ‘{ $key } { $value }’.

@@ -70,12 +70,7 @@ lesson-idle-command = { $manual ->
    *[no] This command changes nothing here. Remove it.
 }
 lesson-no-inserted = In format 3, steps are numbered in the order in which they appear. Remove “inserted:”.
-lesson-other-write = This lesson sets the key “{ $key }” to “{ $value }”, but in a script file or the console, the same line would set “{ $other }” to “{ $instead }”. { $advice }
-lesson-other-reading = This line would mean something different in a script file or the console. { $advice }
-lesson-read-alike = { $proposal ->
-    [yes] A proposal without “=”, such as “propose S1 x 5”, means the same thing everywhere.
-   *[no] A line means the same thing everywhere if it begins in lower case and its comment is on a line of its own.
-}
+lesson-earlier-write = This line sets the key “{ $key }” to “{ $value }” because the lesson is in an earlier format. With “format: 3”, the line would mean what it means in a script or the console.
 lesson-no-search-hint = “hint: search” has no effect with this goal: { $why }.
 lesson-point-unknown = “point:” or a button names { $server }, but this step has no such server.
 lesson-wrong-mark = This answer is marked as { $right ->
@@ -141,7 +136,7 @@ lesson-points-for-nothing = Put “points:” below the question or the goals th
 lesson-reachability-unknown = “reachable” and “impossible” need a “start” block with a state that is known, without a search, to be reachable or impossible.
 lesson-text-after-reason = Text that follows “because:” is left out of the students' copy. If students should see this text, move it above “ask:”. If it explains the answer, join it to the reason.
 lesson-needs-solution = This step continues from an earlier step's solution, which is left out of the students' copy. Give this step a “start” block.
-lesson-needs-tools = The students' copy leaves out this solution, so the step wouldn't offer the tools for the solution's commands. Add those tools to “tools:”. Note that rules can't be turned on or off in an assignment.
+lesson-needs-tools = The students' copy leaves out this solution, so the step wouldn't offer the tools for the solution's commands. Add those tools to “tools:”, or offer the commands as buttons with “do:”.
 lesson-fate-unknown = It is not known here whether entries are safe, open or doomed.
 lesson-second-question = A step can ask only one question. Put “---” between the two questions.
 lesson-choice-without-question = This answer has no question. Above the answer, write “ask: ” followed by the question.

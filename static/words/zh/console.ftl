@@ -242,11 +242,9 @@ console-site = 站点 { $site }：{ $servers }
 console-no-sites = 服务器没有划分站点。
 console-not-a-site = “{ $word }”不是站点。请写 A、B 或 C。
 
-console-tail = { $tail ->
-    [comment] # 之后的文字是值“{ $value }”的一部分。请把注释单独写成一行，或给值加上引号。
-    [command] 整个“{ $value }”是一个值。请每行只写一条命令，或给值加上引号。
-   *[receiver] 整个“{ $value }”是一个值。要选择谁得到条目，请在下一行写“replicate S1 to S2”。
-}
+console-semicolon = 请每行只写一条命令。如果分号是值的一部分，请给这个值加上引号。
+console-comment-as-value = 缺少值，因为 # 表示注释的开始。如果 # 是值的一部分，请给值加上引号。
+console-receiver-in-value = 整个“{ $value }”是一个值。要选择谁得到条目，请在下一行写“replicate S1 to S2”。
 console-odd-write = 这会把键“{ $key }”设为“{ $value }”。你是不是想写“{ $near }”？
 console-key-with-space = 这会把键“{ $key }”设为“{ $value }”。含空格的键需要加引号，例如“{ $near }”。
 console-taken-as-setup = 这会设置键“{ $key }”。要设置集群，请在文件开头写“{ $key } { $value }”。

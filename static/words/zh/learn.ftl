@@ -70,12 +70,7 @@ lesson-idle-command = { $manual ->
    *[no] 这条命令在这里不改变任何东西。请删去它。
 }
 lesson-no-inserted = 在格式 3 中，步骤的编号就是它在屏幕上的位置。请删去“inserted:”。
-lesson-other-write = 本课把键“{ $key }”设为“{ $value }”，但文件或控制台会把“{ $other }”设为“{ $instead }”。{ $advice }
-lesson-other-reading = 文件或控制台对这一行的理解会与本课不同。{ $advice }
-lesson-read-alike = { $proposal ->
-    [yes] 不带“=”的提议（例如“propose S1 x 5”）在各处的含义都相同。
-   *[no] 如果一行以小写字母开头，且注释单独成行，它在各处的含义就都相同。
-}
+lesson-earlier-write = 由于本课使用较早的格式，这一行会把键“{ $key }”设为“{ $value }”。改用“format: 3”后，它的含义就与脚本或控制台中相同。
 lesson-no-search-hint = 对这个目标，“hint: search”不起作用：{ $why }。
 lesson-point-unknown = “point:”或按钮指定了 { $server }，但这一步没有这台服务器。
 lesson-wrong-mark = 这个答案被标为{ $right ->
@@ -138,7 +133,7 @@ lesson-points-for-nothing = 请把“points:”放在得分的问题或目标下
 lesson-reachability-unknown = “reachable”和“impossible”需要“start”块中的一个状态，而且无需搜索就能判定。
 lesson-text-after-reason = 学生得不到“because:”之后的文字。若这段是给学生看的，请移到“ask:”之前；若它解释答案，请并入理由。
 lesson-needs-solution = 这一步接着前面某一步的解法，而学生得不到它。请给它一个“start”块。
-lesson-needs-tools = 没有这个解法，这一步就不允许其中的命令。请把相应的工具加入“tools:”；作业中不能切换规则。
+lesson-needs-tools = 没有这个解法，这一步就不允许其中的命令。请把相应的工具加入“tools:”，或用“do:”把这些命令做成按钮。
 lesson-fate-unknown = 此处无法确定条目是安全、未定还是注定丢失。
 lesson-second-question = 每个步骤只提一个问题。请在两者之间加上“---”。
 lesson-choice-without-question = 此答案没有问题。请在上方写“ask: ”和问题。

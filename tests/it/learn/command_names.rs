@@ -1,9 +1,11 @@
 //! An act has one name as a tool, in a block and in the console, and a wrong guess gets the right form.
 
-use wavetank::console::{ConsoleOutput, ConsoleShell, request};
+use super::console::request;
+use wavetank::console::{ConsoleOutput, ConsoleShell};
 use wavetank::kv::Op;
-use wavetank::learn::lesson::{LessonScript, judge_presented, parse_presented};
-use wavetank::sim::Setup;
+use wavetank::learn::lesson::{LessonScript, judge_presented, parse_presented, reference, without_solutions};
+use wavetank::raft::{Rule, Rules};
+use wavetank::sim::{Action, Setup};
 use wavetank::timeline::Run;
 
 fn script(lines: &str) -> LessonScript {
@@ -66,7 +68,7 @@ fn the_names_of_tools_are_still_keys_and_text() {
     for text in ["hold the door", "at noon", "write it all down", "wrote a letter", "fire drill"] {
         assert_eq!(request(text).unwrap().0, Op::Submit { text: text.into() });
     }
-    assert_eq!(errors(&task("timeout", "write = 5\ntimeout S1")), "");
+    assert_eq!(errors(&task("timeout, write", "kill = 5\ntimeout S1")), "");
     assert!(request(&"at S1 client S1 ".repeat(120)).is_err());
 }
 
@@ -120,4 +122,50 @@ fn the_search_for_a_par_refuses_a_goal_about_values() {
     let text = lesson("tools: write\ngoal: Set :: value(S1, x) = 5\n```solution\nwrite x 5\n```");
     let why = parse_presented(&text).unwrap().0.solution_search().err().unwrap();
     assert!(why.to_string().contains("a search has no keys"), "{why}");
+}
+
+#[test]
+fn an_assignment_can_offer_every_command_as_a_button() {
+    let start = "servers 5\nsites 2+2+1\nelect S1\npropose S1 x=1\nreplicate S1\nincrement n";
+    let mut tried = 0;
+    for example in reference::commands().iter().flat_map(|command| command.examples) {
+        // Some commands need another one before them.
+        for before in
+            ["", "kill S2; ", "pause S2; ", "cut S1 S2; ", "kill site A; ", "heartbeat S1; ", "manual off; "]
+        {
+            let step = format!("Go.\n\n```start\n{start}\n```\ndo: Go :: {before}{example}\n");
+            let text = format!("# A\nformat: 3\nminutes: 1\n\n{step}");
+            let Ok((lesson, shown)) = parse_presented(&text) else { continue };
+            let Ok(actions) = shown.steps[0].controls[0].actions(&lesson.opening(0).unwrap(), 0) else {
+                continue;
+            };
+            let task = lesson.task(0).unwrap();
+            assert!(
+                actions.iter().all(|action| task.forbids(action).is_none()),
+                "{before}{example}: {actions:?}"
+            );
+            tried += 1;
+        }
+    }
+    assert!(tried > 300, "{tried}");
+}
+
+#[test]
+fn a_button_allows_only_what_it_does() {
+    let (lesson, _) = parse_presented(&lesson("do: Go :: option loss 5%; stop S1")).unwrap();
+    let task = lesson.task(0).unwrap();
+    let server = "S2".parse().unwrap();
+    assert_eq!(task.forbids(&Action::Crash { server }), None);
+    assert!(task.forbids(&Action::Pause { server }).is_some());
+    assert!(task.forbids(&Action::SetRules { off: Rules::without(&[Rule::OneVotePerTerm]) }).is_some());
+}
+
+#[test]
+fn the_students_copy_of_a_task_can_make_a_client_retry() {
+    let start = "servers 3\nelect S1\nincrement n\nreplicate S1 unconfirmed\ncrash leader\nelect S2";
+    for offer in ["do: Ask again :: retry C1; replicate S2", "tools: retry, replicate"] {
+        let task = "goal: It counts twice :: value(S2, n) = 2\n```solution\nretry C1\nreplicate S2\n```";
+        let text = format!("# A\nformat: 3\nminutes: 1\n\nGo.\n\n```start\n{start}\n```\n{offer}\n{task}\n");
+        assert_eq!(without_solutions(&text).err(), None, "{offer}");
+    }
 }

@@ -2,7 +2,7 @@
 
 use std::sync::OnceLock;
 use wavetank::console::{
-    COMMANDS, ConsoleCommand, ConsoleOutput, ConsoleShell, LINE_MAX, complete, parse, request,
+    COMMANDS, Command, ConsoleOutput, ConsoleShell, FieldLine, LINE_MAX, ParsedClientRequest, complete, parse,
 };
 use wavetank::kv::Op;
 use wavetank::raft::{RoleName, Rule, ServerId};
@@ -370,7 +370,7 @@ fn help_names_every_command_and_explains_each() {
     for help in COMMANDS {
         for name in std::iter::once(&help.name).chain(help.aliases) {
             assert!(
-                matches!(parse(&format!("help {name}")), Ok(ConsoleCommand::Help(Some(found))) if found == help)
+                matches!(parse(&format!("help {name}")), Ok(Command::Help(Some(found))) if found == help)
             );
         }
     }
@@ -418,10 +418,15 @@ fn what_is_no_command_is_refused_with_a_sentence_that_helps_and_nothing_happens(
     assert!(why.contains("the maximum is 4,096"), "{why}");
 }
 
+/// Reads a line as the write field does where no command may run.
+pub fn request(line: &str) -> Result<ParsedClientRequest, String> {
+    FieldLine::read_request(line).map(Option::unwrap).map_err(String::from)
+}
+
 #[test]
 fn quotes_keep_text_together_and_text_stays_text() {
     let put = |line: &str| match parse(line) {
-        Ok(ConsoleCommand::Ask(Op::Put { key, value }, None, None)) => (key, value),
+        Ok(Command::Ask(request)) if let Op::Put { key, value } = request.op.clone() => (key, value),
         other => panic!("{line}: {other:?}"),
     };
     let own = |key: &str, value: &str| (key.to_string(), value.to_string());
@@ -431,7 +436,7 @@ fn quotes_keep_text_together_and_text_stays_text() {
     assert_eq!(put(r#"put x "a\\b\n""#), own("x", r"a\b\n"));
     assert_eq!(put("set a=b=c"), own("a", "b=c"));
     assert_eq!(put("put <img> &amp;"), own("<img>", "&amp;"));
-    assert_eq!(parse("set 'x=1'"), Ok(ConsoleCommand::Ask(Op::Set { value: "x=1".into() }, None, None)));
+    assert_eq!(parse("set 'x=1'"), Ok(Op::Set { value: "x=1".into() }.into()));
 }
 
 #[test]
@@ -450,10 +455,10 @@ fn the_box_and_the_console_share_one_syntax_for_clients() {
         ("get x", Op::Get { key: own("x") }),
         ("delete x", Op::Delete { key: own("x") }),
         ("\"status\"", Op::Submit { text: own("status") }),
-        ("'UPDATE s=1'", Op::Submit { text: own("UPDATE s=1") }),
+        ("'INSERT s=1'", Op::Submit { text: own("INSERT s=1") }),
     ];
     for (line, op) in table {
-        assert_eq!(parse(line), Ok(ConsoleCommand::Ask(op.clone(), None, None)), "{line}");
+        assert_eq!(parse(line), Ok(op.clone().into()), "{line}");
         assert_eq!(request(line), Ok((op, None, None)), "{line}");
     }
     for line in ["hello", "x", "dog", "cats", "a b c", "buy  milk", "UPDATE users SET a=1", "你好"] {
@@ -470,7 +475,7 @@ fn the_box_and_the_console_share_one_syntax_for_clients() {
         ("\"open", "A closing quote is missing"),
     ];
     for (line, expected) in refused {
-        let why = request(line).unwrap_err().to_string();
+        let why = request(line).unwrap_err();
         assert!(why.contains(expected), "{line}: {why}");
     }
 }

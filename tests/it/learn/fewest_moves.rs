@@ -59,7 +59,7 @@ impl MissingRuleLessonCase {
         }
         let lines = self.solution();
         let (par, script) = shorten(&self.lesson.task(0).unwrap(), &LessonScript::read(&lines).unwrap())?;
-        let text: String = script.moves.iter().map(|(line, _)| format!("{}\n", lines[line - 1])).collect();
+        let text: String = script.moves.iter().map(|one| format!("{}\n", one.text)).collect();
         fs::write(self.solution_path(), text).unwrap();
         Some(par)
     }

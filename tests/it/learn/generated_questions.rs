@@ -5,12 +5,13 @@
 
 use crate::common::seeds;
 use std::collections::HashSet;
+use wavetank::console::{Command, EndpointRef, InFlightMessageAction, ServerRef};
 use wavetank::explain::{EventDescriptionContext, sentence};
 use wavetank::explore::ModelServer;
 use wavetank::kv::Op;
 use wavetank::learn::lesson::{
-    EVENTS, GeneratedQuizQuestion, InFlightMessageAction, InlineReferenceTarget, InlineSpan, LEVEL_MAX,
-    Lesson, OrderingPuzzle, OrderingPuzzleVerdict, PredictionQuestion, ScriptCommand, question, sorting,
+    EVENTS, GeneratedQuizQuestion, InlineReferenceTarget, InlineSpan, LEVEL_MAX, Lesson, OrderingPuzzle,
+    OrderingPuzzleVerdict, PredictionQuestion, question, sorting,
 };
 use wavetank::learn::progress::CourseProgress;
 use wavetank::raft::{AppendOutcome, Index, Input, Message, MessageBody, Rules, ServerId, Term, Timer};
@@ -138,7 +139,11 @@ fn right(quiz: &GeneratedQuizQuestion, run: &Run) -> Vec<usize> {
         }
         _ => {}
     }
-    let moves = question.then.iter().flat_map(|then| &then.moves).map(|(_, one)| one);
+    let moves = question.then.iter().flat_map(|then| &then.moves).map(|one| &one.command);
+    let server = |end: &EndpointRef| match end {
+        EndpointRef::Server(ServerRef::Id(id)) => *id,
+        other => panic!("{other:?}"),
+    };
     match moves.collect::<Vec<_>>().as_slice() {
         [] => {
             let up: Vec<ServerId> = run.world().ids().filter(|id| servers[id.slot()].up).collect();
@@ -155,8 +160,8 @@ fn right(quiz: &GeneratedQuizQuestion, run: &Run) -> Vec<usize> {
             }
             (0..question.choices.len()).filter(|choice| named(question, *choice) == winners).collect()
         }
-        [ScriptCommand::Typed(_), ScriptCommand::Message(InFlightMessageAction::Deliver, from, to)] => {
-            let (candidate, voter) = (from.server().unwrap(), to.server().unwrap());
+        [Command::Timeout(_), Command::Message(InFlightMessageAction::Deliver, from, to)] => {
+            let (candidate, voter) = (server(from), server(to));
             let asked = step(&mut servers, candidate, Input::Fired(Timer::Election));
             let request = asked.into_iter().find(|message| message.to == voter).unwrap();
             let reply = step(&mut servers, voter, Input::Received(request));
@@ -165,11 +170,11 @@ fn right(quiz: &GeneratedQuizQuestion, run: &Run) -> Vec<usize> {
             let reasons = [granted, voter.term() > candidate.term(), voter.voted_for().is_some(), true];
             reasons.iter().position(|applies| *applies).into_iter().collect()
         }
-        trips @ [ScriptCommand::Exchange(from, to), ..] if text(&question.text).contains("round trip") => {
-            let [leader, follower] = [from, to].map(|end| servers[end.server().unwrap().slot()].node.log());
+        trips @ [Command::Exchange(from, to), ..] if text(&question.text).contains("round trip") => {
+            let [leader, follower] = [from, to].map(|end| servers[server(end).slot()].node.log());
             let last = leader.last_index().0;
             let matches = |prev: u64| leader.term_at(Index(prev)) == follower.term_at(Index(prev));
-            let trips = trips.iter().filter(|one| matches!(one, ScriptCommand::Exchange(..)));
+            let trips = trips.iter().filter(|one| matches!(one, Command::Exchange(..)));
             let expected = match trips.count() as u64 {
                 count if (0..count).any(|back| matches(last - back)) => "Only heartbeats".into(),
                 1 => format!("Entry {last}"),
@@ -179,8 +184,8 @@ fn right(quiz: &GeneratedQuizQuestion, run: &Run) -> Vec<usize> {
                 .filter(|choice| text(&question.choices[*choice].text) == expected)
                 .collect()
         }
-        [ScriptCommand::Exchange(from, to)] => {
-            let (leader, follower) = (from.server().unwrap(), to.server().unwrap());
+        [Command::Exchange(from, to)] => {
+            let (leader, follower) = (server(from), server(to));
             let request = servers[leader.slot()].node.rpc_for(follower).unwrap();
             let reply = step(&mut servers, follower, Input::Received(request));
             let MessageBody::AppendEntriesReply { outcome, .. } = reply[0].body else { panic!("{reply:?}") };

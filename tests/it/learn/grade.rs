@@ -224,3 +224,18 @@ fn the_docs_show_what_a_class_looks_like() {
         "{printed}"
     );
 }
+
+#[test]
+fn a_task_keeps_its_points_if_this_release_reads_its_start_differently() {
+    let lesson = |value: &str| {
+        let start = format!("```start\nservers 3\nelect S1\npropose S1 x={value}\n```");
+        let task = "tools: replicate\ngoal: Commit it :: commitIndex(S1) = 1\n```solution\nreplicate S1\n```";
+        format!("# A\nformat: 3\nminutes: 1\n\nGo.\n\n{start}\n{task}\n")
+    };
+    // Release 0.7 took the quotes for a part of the value.
+    let stored = done(&lesson(r#""\"red\"""#), |_, right| right);
+    let (today, shown) = parse_presented(&lesson("\"red\"")).unwrap();
+    let grader = AssignmentGrader::presented(today, shown).unwrap();
+    assert_eq!(grader.grade(&stored).tasks, [TaskGradingOutcome::Elsewhere]);
+    assert_eq!(grader.grade_carried(&mut stored.into()).tasks, [TaskGradingOutcome::Reached]);
+}

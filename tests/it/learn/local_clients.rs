@@ -1,7 +1,8 @@
 //! Tests the command `client` in the console and in lessons.
 
+use super::console::request;
 use crate::common::{any_leader, cluster, wait};
-use wavetank::console::{ConsoleOutput, ConsoleShell, parse, request};
+use wavetank::console::{ConsoleOutput, ConsoleShell, parse};
 use wavetank::kv::Op;
 use wavetank::learn::lesson::{self, judge};
 

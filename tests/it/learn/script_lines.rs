@@ -1,17 +1,15 @@
 //! A line means the same in the write field, the console, a file and a lesson.
 
-use wavetank::console::{ConsoleCommand, ConsoleOutput, ConsoleShell, FieldLine, request};
+use wavetank::console::{ClientRequest, Command, ConsoleOutput, ConsoleShell, FieldLine, ServerRef, parse};
 use wavetank::kv::Op;
 use wavetank::learn::lesson::scenario::{Scenario, play};
 use wavetank::learn::lesson::{check_lesson, judge_presented, parse_presented};
+use wavetank::learn::what_if::Transcript;
 use wavetank::sim::{Action, Setup};
 use wavetank::timeline::Run;
 
 /// S1 leads, and its heartbeats are on their way.
 const START: &str = "manual\ntimeout S1\nexchange S1 S2\nexchange S1 S3";
-
-/// Releases have replicated the lines of the write field that begin like this.
-const TEXT_IN_FIELD: [&str; 3] = ["client leader", "client the leader", "at leader"];
 
 fn played(script: &str) -> Scenario {
     play(script, &Setup::new(5, 1)).unwrap_or_else(|why| panic!("{script}: {why}"))
@@ -30,7 +28,9 @@ fn in_console(line: &str) -> Vec<Action> {
 
 fn in_field(line: &str) -> Vec<Action> {
     let command = match FieldLine::read(line).unwrap() {
-        FieldLine::Request((op, to, mode)) => ConsoleCommand::Ask(op, to, mode),
+        FieldLine::Request((op, to, mode)) => {
+            Command::Ask(ClientRequest { op, from: None, to: to.map(ServerRef::Id), mode })
+        }
         FieldLine::Command(command) => command,
         other => panic!("{line}: {other:?}"),
     };
@@ -44,11 +44,11 @@ fn lesson(format: u8, line: &str) -> String {
     format!("# A\n{head}minutes: 1\n\nGo.\n\n```start\nservers 5\n{START}\n{line}\n```\n")
 }
 
-/// Returns whether the checker warns that a file would read the line differently.
+/// Returns whether the checker warns that a script would read the line differently.
 fn is_read_differently(lesson: &str) -> bool {
     let checked = check_lesson(lesson, false, &mut |_| ());
     assert_eq!(checked.errors, [], "{lesson}");
-    checked.warnings.iter().any(|warning| warning.what.to_string().contains("file or the console"))
+    checked.warnings.iter().any(|warning| warning.what.to_string().contains("earlier format"))
 }
 
 fn in_file(line: &str) -> Vec<Action> {
@@ -60,6 +60,12 @@ fn in_lesson(format: u8, line: &str) -> Vec<Action> {
     let mut run = Run::new(&Setup::new(5, 1)).unwrap();
     lesson.steps[0].opening.as_ref().unwrap().script.perform(&mut run).unwrap();
     actions(&run)
+}
+
+fn in_button(line: &str) -> Vec<Action> {
+    let (_, shown) = parse_presented(&format!("{}do: Go :: {line}\n", lesson(3, ""))).unwrap();
+    let run = played(START).run;
+    [actions(&run), shown.steps[0].controls[0].actions(&run, 0).unwrap()].concat()
 }
 
 fn warnings(script: &str) -> Vec<(usize, String)> {
@@ -111,45 +117,110 @@ fn one_table_of_lines_runs_in_all_four_places() {
         ("write x 'a # b'", "put x \"a # b\""),
         ("put x \"a\\\" # b\" # c", "put x 'a\" # b'"),
         ("colour=#fff", "put colour \"#fff\""),
+        ("propose S1 x=\"red\"", "propose S1 x red"),
+        ("Propose S1 x = 'a # b'", "propose S1 x \"a # b\""),
+        ("x = 1 # first", "put x 1"),
+        ("write x 1 # first; second", "put x 1"),
+        ("client S1 hello # there", "client S1 submit hello"),
+        ("x = \"1; y = 2\"", "put x '1; y = 2'"),
+        ("X = 1", "put X 1"),
+        ("get x --at the leader", "get x --at S1"),
+        ("put the leader", "the = leader"),
+        ("propose the leader the leader", "propose S1 the=leader"),
     ] {
         let expected = in_console(plain);
         assert!(expected.len() > actions(&played(START).run).len(), "{plain}");
         assert_eq!(in_console(line), expected, "console: {line}");
-        if TEXT_IN_FIELD.iter().any(|start| line.starts_with(start)) {
-            assert_eq!(in_field(line), in_console(&format!("submit {line}")), "field: {line}");
-        } else {
-            assert_eq!(in_field(line), expected, "field: {line}");
-        }
+        assert_eq!(in_field(line), expected, "field: {line}");
         assert_eq!(in_file(line), expected, "file: {line}");
         assert_eq!(in_lesson(3, line), expected, "lesson: {line}");
+        assert_eq!(in_button(line), expected, "button: {line}");
         assert!(!is_read_differently(&lesson(3, line)), "{line}");
     }
 }
 
 #[test]
-fn a_lesson_keeps_its_released_reading_and_warns_where_a_file_has_another() {
-    let op = |mut actions: Vec<Action>| match actions.pop() {
+fn a_value_that_needs_quotes_is_refused_everywhere() {
+    for (line, why) in [
+        ("x = 1; y = 2", "each command on a line of its own"),
+        ("propose S1 x = 1;", "each command on a line of its own"),
+        ("kill S1; kill S2", "each command on a line of its own"),
+        ("colour = #fff", "# begins a comment"),
+    ] {
+        let errors = [
+            parse(line).unwrap_err().to_string(),
+            FieldLine::read(line).unwrap_err().to_string(),
+            play(&format!("{START}\n{line}"), &Setup::new(5, 1)).err().unwrap().to_string(),
+            parse_presented(&lesson(3, line)).unwrap_err()[0].to_string(),
+        ];
+        assert!(errors.iter().all(|error| error.contains(why)), "{line}: {errors:?}");
+    }
+}
+
+#[test]
+fn a_request_is_written_as_a_line_that_means_it() {
+    for line in [
+        "x = \"1 # \\\"; \\\\\"",
+        "client leader at S2 get 'a b' --mode lease",
+        "cas x - '-'",
+        "set 'lease'",
+        "'S2'",
+        "append '' =",
+        "delete é",
+        "at S3 increment n",
+    ] {
+        let Ok(Command::Ask(request)) = parse(line) else { panic!("{line}") };
+        assert_eq!(parse(&request.to_string()), Ok(Command::Ask(request)), "{line}");
+    }
+}
+
+fn last_op(mut actions: Vec<Action>) -> Op {
+    match actions.pop() {
         Some(Action::Submit { op, .. } | Action::Propose { op, .. }) => op,
         other => panic!("{other:?}"),
-    };
-    // The key and the value in a file, in formats 1 and 2, and in format 3.
-    for (line, [usual, old, new]) in [
-        ("propose S1 x=5", [("x", "5"); 3]),
-        ("propose S1 x = 5", [("x", "5"), ("x ", " 5"), ("x", "5")]),
-        ("propose S1 x=\"red\"", [("x", "red"), ("x", "\"red\""), ("x", "\"red\"")]),
-        ("Propose S1 x = 'a # b'", [("x", "a # b"), ("x ", " 'a # b'"), ("x", "'a")]),
-        ("x = 1 # first", [("x", "1 # first"), ("x", "1 # first"), ("x", "1")]),
-        ("X = 1", [("X", "1"), ("x", "1"), ("x", "1")]),
+    }
+}
+
+#[test]
+fn a_lesson_in_an_earlier_format_keeps_its_values_and_gets_a_warning() {
+    for (line, key, value) in [
+        ("propose S1 x = 5", "x ", " 5"),
+        ("propose S1 x=\"red\"", "x", "\"red\""),
+        ("Propose S1 x = 'a # b'", "x ", " 'a # b'"),
+        ("x = 1 # first", "x", "1 # first"),
+        ("x = 1; y = 2", "x", "1; y = 2"),
+        ("X = 1", "x", "1"),
     ] {
-        for actions in [in_file(line), in_console(line), in_field(line)] {
-            assert_eq!(op(actions), Op::put(usual.0, usual.1), "{line}");
-        }
-        for (format, (key, value)) in [(1, old), (2, old), (3, new)] {
-            assert_eq!(op(in_lesson(format, line)), Op::put(key, value), "{format}: {line}");
-            assert_eq!(is_read_differently(&lesson(format, line)), (key, value) != usual, "{format}: {line}");
+        for format in [1, 2] {
+            assert_eq!(last_op(in_lesson(format, line)), Op::put(key, value), "{format}: {line}");
+            assert!(is_read_differently(&lesson(format, line)), "{format}: {line}");
         }
     }
-    assert!(is_read_differently(&(lesson(3, "") + "do: Red :: propose S1 x=\"red\"\n")));
+    assert!(!is_read_differently(&lesson(2, "propose S1 x=5")));
+}
+
+#[test]
+fn a_stored_script_is_requoted_so_that_it_yields_its_recording() {
+    // Each line as release 0.7 read it, and one that does the same today.
+    for (old, same) in [
+        ("x = 1 # first", "x = '1 # first'"),
+        ("x = 1; y = 2", "x = '1; y = 2'"),
+        ("colour = #fff", "colour = '#fff'"),
+        ("put x a;b # why", "put x 'a;b'"),
+        ("propose leader x = 1 # first", "propose S1 x = '1 # first'"),
+        ("client S2 room  #5", "client S2 submit 'room  #5'"),
+        ("client S2 elect S3", "client S2 submit 'elect S3'"),
+    ] {
+        let script = |line| format!("# Look.\nelect S1 # now\n{line}\n");
+        let recording = Transcript::play(&script(same)).unwrap().run.recording();
+        let opened = Transcript::of_recording(&script(old), &recording).expect(old);
+        assert!(opened.text().starts_with("# Look.\nelect S1 # now\n"), "{}", opened.text());
+        assert_eq!(opened.text().contains("# why"), old.contains("# why"));
+        assert!(Transcript::of_recording(&script("x = 2"), &recording).is_none());
+    }
+
+    let today = Transcript::play("elect S1\nx = 1 # first\n").unwrap();
+    assert_eq!(Transcript::of_recording(&today.text(), &today.run.recording()).unwrap().text(), today.text());
 }
 
 #[test]
@@ -172,7 +243,7 @@ fn the_field_suggests_an_assignment_and_replicates_other_text() {
         "expect rain",
         "replicate me",
         "drop everything",
-        "client leader changed",
+        "room #5; first floor",
         "at leader level",
         "# note",
         "a <-> b",
@@ -202,9 +273,7 @@ fn text_that_a_release_took_stays_text() {
         "at leader put x 1",
         "z <- 3",
     ] {
-        assert_eq!(request(text).unwrap().0, Op::Submit { text: text.into() });
-        let submitted = actions(&played(&format!("client S1 {text}")).run).pop();
-        assert!(matches!(submitted, Some(Action::Submit { op: Op::Submit { .. }, .. })), "{text}");
+        assert_eq!(last_op(in_lesson(2, &format!("client S1 {text}"))), Op::Submit { text: text.into() });
     }
     for code in [
         "elect S1",
@@ -241,8 +310,6 @@ fn a_file_sets_up_its_cluster_and_takes_comments() {
 #[test]
 fn a_line_that_works_keeps_its_meaning_and_gets_a_warning() {
     for (line, op, warning) in [
-        ("x = 1 # first", Op::put("x", "1 # first"), "after # is part of the value"),
-        ("x = 1; kill S1", Op::put("x", "1; kill S1"), "each command on a line of its own"),
         ("propose S1 x=1 to S2", Op::put("x", "1 to S2"), "replicate S1 to S2"),
         ("propose S1 my key=5", Op::put("my", "key=5"), "needs quotes, as in ‘propose S1 \"my key\" = 5’"),
         ("set servers 3", Op::put("servers", "3"), "begin the file with ‘servers 3’"),
@@ -257,7 +324,7 @@ fn a_line_that_works_keeps_its_meaning_and_gets_a_warning() {
         let warnings = warnings(&script);
         assert!(matches!(&warnings[..], [(5, text)] if text.contains(warning)), "{line}: {warnings:?}");
     }
-    assert_eq!(warnings("x = \"1 # first\"\ncolour = #fff\nnote = \"a; kill S1\"\nway = back to school"), []);
+    assert_eq!(warnings("x = \"1 # first\"\ncolour=#fff\nnote = \"a; kill S1\"\nway = back to school"), []);
     for line in
         ["propose S1 \"my key\" = 5", "propose S1 my \"key=5\"", "propose S1 x = a=b", "propose S1 x=a=b"]
     {

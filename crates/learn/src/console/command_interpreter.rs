@@ -1,15 +1,15 @@
 //! The console without its user interface: executes lines, and keeps the command history.
 
-use super::command::{Command, ConsoleCommand, DiskBehaviourChange, RequestedServerRole};
-use super::dialect::Dialect;
+use super::command::{Command, DiskBehaviourChange, RequestedServerRole};
 use super::doubts::find_doubt;
 use super::executor::ConsoleActionExecutor;
 use super::expectation::check_goal;
 use super::help::{COMMANDS, CommandHelp};
 use super::option_commands::{self, RunOptionValue};
-use super::output::{ConsoleOutput, describe_refusal, error, refusal_line, table, text};
-use super::parse::parse;
-use super::{force_election, membership, tables};
+use super::output::{ConsoleOutput, error, refusal_line, table, text};
+use super::parse::{Place, parse};
+use super::server_ref::Resolver;
+use super::{force_election, manual_commands, membership, tables};
 use crate::explain::span;
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{ServerId, ServerSet, Timer};
@@ -69,16 +69,16 @@ impl ConsoleShell {
     pub fn execute_parsed(
         &mut self,
         line: &str,
-        parsed: Result<ConsoleCommand, LocalizedText>,
+        parsed: Result<Command, LocalizedText>,
         run: &mut dyn RunDriver,
         note: &mut dyn FnMut(RunTimestamp, &Action),
     ) -> Vec<ConsoleOutput> {
         self.remember(line);
         let command = match parsed {
-            Ok(command) => Command::from(command),
+            Ok(command) => command,
             Err(why) => return vec![error(why)],
         };
-        let doubt = find_doubt(line, &command, Dialect::Console);
+        let doubt = find_doubt(line, &command, Place::Console);
         let updates_links = self.updates_links;
         let mut lines =
             self.carry_out(command, &mut ConsoleActionExecutor { run, before_action: note, updates_links });
@@ -103,116 +103,146 @@ impl ConsoleShell {
         self.carry_out(command, executor).into_iter().map(check).collect()
     }
 
-    /// Returns the command that a line with the word `leader` is now. Other commands stay as they are.
-    pub(crate) fn resolve_leader(command: Command, run: &Run) -> Result<Command, LocalizedText> {
-        let Command::OnLeader(_) = command else { return Ok(command) };
-        let leader = run.world().leader().ok_or_else(|| describe_refusal(&ActionRefusal::NoLeader))?;
-        command.on_leader(leader.node.id())
+    fn carry_out(&mut self, command: Command, executor: &mut ConsoleActionExecutor) -> Vec<ConsoleOutput> {
+        self.try_to_carry_out(command, executor).unwrap_or_else(|why| vec![error(why)])
     }
 
-    fn carry_out(&mut self, command: Command, executor: &mut ConsoleActionExecutor) -> Vec<ConsoleOutput> {
-        match command {
-            Command::Console(command) => self.carry_out_console(command, executor),
-            Command::Option(value) => set_option(executor, &value),
+    /// Fails, before it does anything, if a server's name can't be resolved.
+    fn try_to_carry_out(
+        &mut self,
+        command: Command,
+        executor: &mut ConsoleActionExecutor,
+    ) -> Result<Vec<ConsoleOutput>, LocalizedText> {
+        let world = executor.run.run().world();
+        let names = Resolver::of(world);
+        Ok(match command {
+            Command::Ask(request) => executor.perform([request.into_action(names)?]),
+            Command::Propose(server, op) => {
+                executor.perform([Action::Propose { server: names.one(server)?, op }])
+            }
+
+            Command::Kill(servers) => {
+                act_on_each(executor, names.all(&servers)?, |server| Action::Crash { server })
+            }
+            Command::Restart(servers) => {
+                act_on_each(executor, names.all(&servers)?, |server| Action::Restart { server })
+            }
+            Command::Pause(servers) => {
+                act_on_each(executor, names.all(&servers)?, |server| Action::Pause { server })
+            }
+            Command::Resume(servers) => {
+                act_on_each(executor, names.all(&servers)?, |server| Action::Resume { server })
+            }
+            Command::Timeout(servers) => {
+                let fire =
+                    |server| executor.act_and_describe(Action::Fire { server, timer: Timer::Election }, 1);
+                names.all::<Vec<_>>(&servers)?.into_iter().map(fire).collect()
+            }
+            Command::Heartbeat(server) => {
+                executor.perform([Action::Fire { server: names.one(server)?, timer: Timer::Heartbeat }])
+            }
+            Command::State(server, target) => vec![change_role(executor, names.one(server)?, target)],
+            Command::Snapshot(servers) => {
+                act_on_each(executor, names.all(&servers)?, |server| Action::Snapshot { server })
+            }
+            Command::Tear(servers) => {
+                let tear = |server| crash_during_write(executor, server);
+                names.all::<Vec<_>>(&servers)?.into_iter().map(tear).collect()
+            }
+            Command::Wipe(servers) => {
+                act_on_each(executor, names.all(&servers)?, |server| Action::Wipe { server })
+            }
+            Command::Clock(server, ppm) => {
+                executor.perform([Action::SetClock { server: names.one(server)?, ppm }])
+            }
+            Command::Disk(server, change) => change_disk(executor, names.one(server)?, change),
+
+            Command::Partition(groups) => {
+                let groups = groups.iter().map(|group| names.all(group)).collect::<Result<_, _>>()?;
+                vec![partition_network(executor, groups)]
+            }
+            Command::Cut(from, to) => {
+                let (from, to) = names.two(from, to)?;
+                executor.perform([Action::Cut { from, to }])
+            }
+            Command::Mend(from, to) => {
+                let (from, to) = names.two(from, to)?;
+                executor.perform([Action::Mend { from, to }])
+            }
+            Command::Heal => executor.perform([Action::Heal]),
+            Command::Latency { from, to, is_oneway, latency } => {
+                let (from, to) = names.two(from, to)?;
+                let ways = &[(from, to), (to, from)][..if is_oneway { 1 } else { 2 }];
+                let actions = option_commands::link_actions(ways, latency, world);
+                executor.perform(actions)
+            }
+            Command::Links(Some(preset)) => executor.perform([Action::LinkPreset { preset }]),
+            Command::Links(None) => vec![tables::link_presets()],
             Command::Sites(command) => {
                 self.updates_links = true;
                 command.execute(executor)
             }
-            Command::Manual(command) => command.execute(executor),
-            Command::ChangeAt(server, change) => membership::request_change(executor, change, Some(server)),
-            Command::LocalRequest(action) => executor.perform([*action]),
-            Command::Link { ways, latency } => {
-                let actions = option_commands::link_actions(&ways, latency, executor.run.run().world());
-                executor.perform(actions)
+
+            Command::Manual(on) => executor.perform([Action::Manual { on }]),
+            Command::Send(from, to, empty) => {
+                let (from, to) = names.two(from, to)?;
+                executor.perform([Action::Send { from, to, empty }])
+            }
+            Command::Message(kind, from, to) => {
+                vec![kind.execute(executor, names.endpoint(from)?, names.endpoint(to)?)]
+            }
+            Command::Exchange(from, to) => {
+                manual_commands::exchange(executor, names.endpoint(from)?, names.endpoint(to)?)
             }
             Command::Round(round) => round.execute(executor),
+
+            Command::Change(change, at) => {
+                membership::request_change(executor, change.resolve(names)?, names.optional(at)?)
+            }
+            Command::Boot(server) => vec![membership::boot_server(executor, names.optional(server)?)],
+            Command::Transfer(to) => executor.perform([Action::Transfer { to: names.one(to)?, at: None }]),
+
+            Command::Option(value) => set_option(executor, &value),
+            Command::Rule(rule, on) => {
+                let off = world.rules().set(rule, on);
+                executor.perform([Action::SetRules { off }])
+            }
+            Command::Schedule(fault, every_us, for_us) => {
+                executor.perform([Action::Schedule { fault, every_us, for_us }])
+            }
+            Command::Calm => executor.perform([Action::Calm]),
+            Command::Workload(Some(workload)) => executor.perform([Action::Workload(workload)]),
+            Command::Workload(None) => vec![tables::workload_summary(world)],
+
             Command::Expect(goal) => vec![match check_goal(&goal, executor.run.run()) {
                 Ok(None) => text(say!("console-expected", goal = goal.to_string())),
                 Ok(Some(why)) | Err(why) => error(why),
             }],
-            Command::OnLeader(_) => match ConsoleShell::resolve_leader(command, executor.run.run()) {
-                Ok(command) => self.carry_out(command, executor),
-                Err(why) => vec![error(why)],
-            },
-            // Only a script's own player lets time pass.
-            Command::Script(_) => Vec::new(),
-        }
-    }
+            Command::Status => vec![tables::status(world)],
+            Command::ShowLog(None) => vec![tables::logs(world)],
+            Command::ShowLog(Some(server)) => tables::log(world, names.one(server)?),
+            Command::Shorthand => vec![ConsoleOutput::Text(executor.run.run().shorthand())],
+            Command::Configurations => vec![membership::configuration_table(world)],
+            Command::Schedules => vec![tables::schedules(world)],
+            Command::Options => vec![option_commands::options_table(world.options())],
+            Command::Rules => vec![tables::rules(world.rules())],
+            Command::History => self.history.iter().cloned().map(ConsoleOutput::Text).collect(),
+            Command::Help(Some(help)) => help_of(help),
+            Command::Help(None) => vec![help_table()],
 
-    fn carry_out_console(
-        &mut self,
-        command: ConsoleCommand,
-        executor: &mut ConsoleActionExecutor,
-    ) -> Vec<ConsoleOutput> {
-        let world = executor.run.run().world();
-        match command {
-            ConsoleCommand::Status => vec![tables::status(world)],
-            ConsoleCommand::Ask(op, to, mode) => {
-                executor.perform([Action::Submit { op, to, mode, client: None }])
-            }
-            ConsoleCommand::ShowLog(None) => vec![tables::logs(world)],
-            ConsoleCommand::ShowLog(Some(server)) => tables::log(world, server),
-            ConsoleCommand::Kill(servers) => {
-                act_on_each(executor, servers, |server| Action::Crash { server })
-            }
-            ConsoleCommand::Restart(servers) => {
-                act_on_each(executor, servers, |server| Action::Restart { server })
-            }
-            ConsoleCommand::Pause(servers) => {
-                act_on_each(executor, servers, |server| Action::Pause { server })
-            }
-            ConsoleCommand::Resume(servers) => {
-                act_on_each(executor, servers, |server| Action::Resume { server })
-            }
-            ConsoleCommand::Timeout(servers) => {
-                let fire =
-                    |server| executor.act_and_describe(Action::Fire { server, timer: Timer::Election }, 1);
-                servers.into_iter().map(fire).collect()
-            }
-            ConsoleCommand::State(server, target) => vec![change_role(executor, server, target)],
-            ConsoleCommand::Shorthand => vec![ConsoleOutput::Text(executor.run.run().shorthand())],
-            ConsoleCommand::Open(state) => vec![ConsoleOutput::Begin(state)],
-            ConsoleCommand::Partition(groups) => vec![partition_network(executor, groups)],
-            ConsoleCommand::Cut(from, to) => executor.perform([Action::Cut { from, to }]),
-            ConsoleCommand::Mend(from, to) => executor.perform([Action::Mend { from, to }]),
-            ConsoleCommand::Send(from, to, empty) => executor.perform([Action::Send { from, to, empty }]),
-            ConsoleCommand::Heal => executor.perform([Action::Heal]),
-            ConsoleCommand::Links(Some(preset)) => executor.perform([Action::LinkPreset { preset }]),
-            ConsoleCommand::Links(None) => vec![tables::link_presets()],
-            ConsoleCommand::Schedule(fault, every_us, for_us) => {
-                executor.perform([Action::Schedule { fault, every_us, for_us }])
-            }
-            ConsoleCommand::Schedules => vec![tables::schedules(world)],
-            ConsoleCommand::Workload(Some(workload)) => executor.perform([Action::Workload(workload)]),
-            ConsoleCommand::Workload(None) => vec![tables::workload_summary(world)],
-            ConsoleCommand::Calm => executor.perform([Action::Calm]),
-            ConsoleCommand::Change(change) => membership::request_change(executor, change, None),
-            ConsoleCommand::Boot(server) => vec![membership::boot_server(executor, server)],
-            ConsoleCommand::Configurations => vec![membership::configuration_table(world)],
-            ConsoleCommand::Transfer(to) => executor.perform([Action::Transfer { to, at: None }]),
-            ConsoleCommand::Snapshot(servers) => {
-                act_on_each(executor, servers, |server| Action::Snapshot { server })
-            }
-            ConsoleCommand::Tear(servers) => {
-                servers.into_iter().map(|server| crash_during_write(executor, server)).collect()
-            }
-            ConsoleCommand::Wipe(servers) => act_on_each(executor, servers, |server| Action::Wipe { server }),
-            ConsoleCommand::Clock(server, ppm) => executor.perform([Action::SetClock { server, ppm }]),
-            ConsoleCommand::Disk(server, change) => change_disk(executor, server, change),
-            ConsoleCommand::Set(_) => self.carry_out(command.into(), executor),
-            ConsoleCommand::Fuzz(plan, runs) => vec![ConsoleOutput::Hunt(plan, runs)],
-            ConsoleCommand::Options => vec![option_commands::options_table(world.options())],
-            ConsoleCommand::Rule(rule, on) => {
-                let off = world.rules().set(rule, on);
-                executor.perform([Action::SetRules { off }])
-            }
-            ConsoleCommand::Rules => vec![tables::rules(world.rules())],
-            ConsoleCommand::History => self.history.iter().cloned().map(ConsoleOutput::Text).collect(),
-            ConsoleCommand::Help(Some(help)) => help_of(help),
-            ConsoleCommand::Help(None) => vec![help_table()],
-            ConsoleCommand::Clear => vec![ConsoleOutput::Clear],
-            ConsoleCommand::Nothing => Vec::new(),
-        }
+            Command::Open(state) => vec![ConsoleOutput::Begin(state)],
+            Command::Fuzz(plan, runs) => vec![ConsoleOutput::Hunt(plan, runs)],
+            Command::Clear => vec![ConsoleOutput::Clear],
+
+            // Only a script's own player sets up the cluster and lets time pass.
+            Command::Servers(_)
+            | Command::Seed(_)
+            | Command::Wait(_)
+            | Command::Events(_)
+            | Command::Until(_)
+            | Command::Saved(_)
+            | Command::Nothing => Vec::new(),
+        })
     }
 
     /// Returns a line for each request of C1 or a local client that has finished since the last call.

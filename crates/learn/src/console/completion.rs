@@ -4,7 +4,7 @@ use super::help::{CommandHelp, command_names};
 use super::membership;
 use super::option_commands;
 use super::rounds::MessageKind;
-use super::tokenizer::{split, texts};
+use super::tokenizer::{quote_unless_plain, split, texts};
 use crate::raft::{ReadMode, Rule};
 use crate::sim::options::EnumOption;
 use crate::sim::sites::{SiteLayout, site_letter};
@@ -121,13 +121,5 @@ fn with_next(servers: Vec<String>, run: &Run) -> Vec<String> {
 fn known_store_keys(run: &Run) -> Vec<String> {
     let stores = run.world().servers().iter().flat_map(|server| server.store.iter());
     let keys = stores.map(|(key, _)| key).filter(|key| !key.is_empty());
-    std::collections::BTreeSet::from_iter(keys).into_iter().map(quoted).collect()
-}
-
-fn quoted(key: &str) -> String {
-    if key.contains(|c: char| c.is_whitespace() || c == '"' || c == '\'' || c == '\\') {
-        format!("\"{}\"", key.replace('\\', "\\\\").replace('"', "\\\""))
-    } else {
-        key.to_string()
-    }
+    std::collections::BTreeSet::from_iter(keys).into_iter().map(quote_unless_plain).collect()
 }

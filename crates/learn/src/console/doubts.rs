@@ -1,42 +1,34 @@
 //! Finds writes that work, but probably do something else than was meant.
 
-use super::command::{Command, ConsoleCommand};
-use super::dialect::Dialect;
+use super::command::Command;
 use super::help::CommandHelp;
-use super::manual_commands::ManualCommand;
-use super::parse::read;
+use super::parse::Place;
 use super::tokenizer::{abbreviate, before_comment, looks_like_server, parse_server_and_role, split};
 use crate::i18n::{LocalizedText, say};
 use crate::kv::Op;
-use crate::sim::Action;
 
 /// The words that begin an assignment, here or in a programming language.
 const ASSIGNING_WORDS: [&str; 8] = ["set", "put", "write", "update", "let", "var", "const", "int"];
 
 /// Returns a warning about a line that was parsed as this command.
-pub(crate) fn find_doubt(line: &str, command: &Command, dialect: Dialect) -> Option<LocalizedText> {
-    let op = find_op(command)?;
+pub(crate) fn find_doubt(line: &str, command: &Command, place: Place) -> Option<LocalizedText> {
+    let line = before_comment(line);
+    let op = command.op()?;
     let (Op::Put { value, .. } | Op::Submit { text: value }) = op else { return None };
     // Quotes say that the text is meant as it stands.
     let is_quoted = split(line).is_ok_and(|words| words.iter().any(|word| word.quoted));
-    let warn = |tail: &str| Some(say!("console-tail", tail, value = abbreviate(value)));
+    if !is_quoted && names_receiver(value) {
+        return Some(say!("console-receiver-in-value", value = abbreviate(value)));
+    }
 
-    if before_comment(line) != line && value.contains(" #") {
-        return warn("comment");
-    }
-    if !is_quoted && let Some(tail) = find_tail(value) {
-        return warn(tail);
-    }
     match op {
         Op::Put { key, value }
-            if dialect == Dialect::Script
+            if place == Place::Script
                 && let Some(near) = quote_proposed_key(line, command) =>
         {
             Some(say!("console-key-with-space", key = abbreviate(key), value = abbreviate(value), near))
         }
-        Op::Put { key, value }
-            if dialect == Dialect::Script && ["servers", "seed"].contains(&key.as_str()) =>
-        {
+        Op::Put { key, value } if place == Place::Script && ["servers", "seed"].contains(&key.as_str()) => {
             Some(say!("console-taken-as-setup", key = key.as_str(), value = abbreviate(value)))
         }
         Op::Put { key, value } if let Some(near) = correct_assignment(line) => {
@@ -46,36 +38,9 @@ pub(crate) fn find_doubt(line: &str, command: &Command, dialect: Dialect) -> Opt
     }
 }
 
-/// Returns a warning if a lesson has read a line as this command, but a file would not.
-pub(crate) fn compare_with_file(line: &str, command: &Command) -> Option<LocalizedText> {
-    let in_file = read(line, Dialect::Script).ok();
-    if in_file.as_ref() == Some(command) {
-        return None;
-    }
-    let proposal = matches!(command.on_any_leader(), Command::Manual(ManualCommand::Propose(..)));
-    let advice = say!("lesson-read-alike", proposal);
-    Some(match (find_op(command), in_file.as_ref().and_then(find_op)) {
-        (Some(Op::Put { key, value }), Some(Op::Put { key: other, value: instead })) => {
-            let [key, value, other, instead] = [key, value, other, instead].map(|text| abbreviate(text));
-            say!("lesson-other-write", key, value, other, instead, advice)
-        }
-        _ => say!("lesson-other-reading", advice),
-    })
-}
-
-fn find_op(command: &Command) -> Option<&Op> {
-    match command.on_any_leader() {
-        Command::Console(ConsoleCommand::Ask(op, ..)) | Command::Manual(ManualCommand::Propose(_, op)) => {
-            Some(op)
-        }
-        Command::LocalRequest(action) if let Action::Submit { op, .. } = &**action => Some(op),
-        _ => None,
-    }
-}
-
-/// Returns a line such as `propose S1 my key=5` with its key in quotes. Release 0.5 took both words for the key.
+/// Returns a line such as `propose S1 my key=5` with its key in quotes.
 fn quote_proposed_key(line: &str, command: &Command) -> Option<String> {
-    let Command::Manual(ManualCommand::Propose(server, Op::Put { key, value })) = command else {
+    let Command::Propose(server, Op::Put { key, value }) = command else {
         return None;
     };
     let words = split(line).ok()?;
@@ -92,19 +57,12 @@ fn quote_proposed_key(line: &str, command: &Command) -> Option<String> {
     })
 }
 
-/// Finds a second command or a receiver at the end of a value, and returns its selector in the catalogue.
-fn find_tail(value: &str) -> Option<&'static str> {
-    let mut after_semicolons = value.split(';').skip(1).filter_map(|part| part.split_whitespace().next());
-    if after_semicolons.any(|word| CommandHelp::of(word).is_some())
-        || value.contains(';') && value.contains('=')
-    {
-        return Some("command");
-    }
-    let words = split(value).ok()?;
-    let names_receiver = words
-        .windows(2)
-        .any(|two| ["to", "on", "at"].iter().any(|it| two[0].is(it)) && looks_like_server(&two[1]));
-    names_receiver.then_some("receiver")
+/// Whether a value has words such as `to S2` in it.
+fn names_receiver(value: &str) -> bool {
+    let words = split(value).unwrap_or_default();
+    words
+        .array_windows()
+        .any(|[first, second]| ["to", "on", "at"].iter().any(|it| first.is(it)) && looks_like_server(second))
 }
 
 /// Returns the request that a line such as `z <- 3`, `x += 1` or `set w= 5` was probably meant to be.

@@ -105,8 +105,8 @@ commands! {
     "clear" ["cls"]: "clear" => console ["clear"];
 }
 
-/// The names that the console has taken from lessons and scripts. They are not reserved, since released lessons
-/// and programs may use them as keys or begin a text with them.
+/// The names that the console has taken from lessons and scripts. They aren't reserved, because they are
+/// common words: a key may have such a name, and a text may begin with one.
 #[rustfmt::skip]
 const TOOL_WORDS: [&str; 29] = [
     "write", "ask", "at", "ask-server", "propose", "write-here", "read-here", "read-memory", "pause-server",

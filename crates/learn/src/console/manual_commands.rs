@@ -1,10 +1,8 @@
-//! The commands for manual mode: they stop time, send heartbeats, and act on single messages.
+//! The commands that act on single messages.
 
 use super::executor::ConsoleActionExecutor;
 use super::output::{ConsoleOutput, error};
 use crate::i18n::{LocalizedText, all, say};
-use crate::kv::Op;
-use crate::raft::{ServerId, Timer};
 use crate::sim::{Action, Endpoint, PacketName};
 use crate::timeline::Run;
 
@@ -19,52 +17,42 @@ pub enum InFlightMessageAction {
     Hold,
     /// Releases a held message.
     Release,
+    /// Sends a copy of the message.
+    Duplicate,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum ManualCommand {
-    Mode(bool),
-    Heartbeat(ServerId),
-    Propose(ServerId, Op),
-    Message(InFlightMessageAction, Endpoint, Endpoint),
-    Duplicate(Endpoint, Endpoint),
-    Exchange(Endpoint, Endpoint),
-}
-
-impl ManualCommand {
-    pub(super) fn execute(&self, executor: &mut ConsoleActionExecutor) -> Vec<ConsoleOutput> {
-        let run = executor.run.run();
-        let action = match *self {
-            Self::Mode(on) => Ok(Action::Manual { on }),
-            Self::Heartbeat(server) => Ok(Action::Fire { server, timer: Timer::Heartbeat }),
-            Self::Propose(server, ref op) => Ok(Action::Propose { server, op: op.clone() }),
-            Self::Message(kind, from, to) => {
-                first_in_flight(run, from, to, kind == InFlightMessageAction::Release).map(|message| {
-                    match kind {
-                        InFlightMessageAction::Deliver => Action::Deliver { message },
-                        InFlightMessageAction::Drop => Action::Drop { message },
-                        InFlightMessageAction::Hold => Action::Hold { message },
-                        InFlightMessageAction::Release => Action::Release { message },
-                    }
-                })
-            }
-            Self::Duplicate(from, to) => {
-                first_in_flight(run, from, to, false).map(|message| Action::Duplicate { message })
-            }
-            Self::Exchange(from, to) => return exchange(executor, from, to),
+impl InFlightMessageAction {
+    /// Acts on the oldest message from `from` to `to`.
+    pub(super) fn execute(
+        self,
+        executor: &mut ConsoleActionExecutor,
+        from: Endpoint,
+        to: Endpoint,
+    ) -> ConsoleOutput {
+        let message = match first_in_flight(executor.run.run(), from, to, self == Self::Release) {
+            Ok(message) => message,
+            Err(why) => return error(why),
         };
-        vec![action.map_or_else(error, |action| executor.act_and_describe(action, 0))]
+        let action = match self {
+            Self::Deliver => Action::Deliver { message },
+            Self::Drop => Action::Drop { message },
+            Self::Hold => Action::Hold { message },
+            Self::Release => Action::Release { message },
+            Self::Duplicate => Action::Duplicate { message },
+        };
+        executor.act_and_describe(action, 0)
     }
 }
 
-fn exchange(executor: &mut ConsoleActionExecutor, from: Endpoint, to: Endpoint) -> Vec<ConsoleOutput> {
-    let mut deliver =
-        |from, to| ManualCommand::Message(InFlightMessageAction::Deliver, from, to).execute(executor);
-    let mut lines = deliver(from, to);
-    if !matches!(lines[..], [ConsoleOutput::Error(_)]) {
-        lines.extend(deliver(to, from));
+pub(super) fn exchange(
+    executor: &mut ConsoleActionExecutor,
+    from: Endpoint,
+    to: Endpoint,
+) -> Vec<ConsoleOutput> {
+    match InFlightMessageAction::Deliver.execute(executor, from, to) {
+        failure @ ConsoleOutput::Error(_) => vec![failure],
+        request => vec![request, InFlightMessageAction::Deliver.execute(executor, to, from)],
     }
-    lines
 }
 
 /// Returns the oldest message in flight from `from` to `to`. Prefers held messages if `held` is set, and the

@@ -2,12 +2,51 @@
 
 use super::executor::ConsoleActionExecutor;
 use super::output::{ConsoleOutput, refusal_line, table};
+use super::server_ref::{Resolver, ServerRef};
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::raft::quorum::majority_of;
 use crate::raft::{
     ConfigChange, Configuration, Index, MAX_SERVERS, RoleName, ServerId, ServerSet, Unobserved,
 };
 use crate::sim::{Action, ActionRefusal, DynEventSink, Server, World};
+
+/// A [`ConfigChange`] before its servers' names are resolved.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum MembershipChange {
+    /// `add S6`.
+    Add(ServerRef),
+    /// `learner S6`.
+    Learner(ServerRef),
+    /// `remove S2`.
+    Remove(ServerRef),
+    /// `joint S1 S2 S6`.
+    Joint {
+        /// The new voters.
+        voters: Vec<ServerRef>,
+        /// The new learners.
+        learners: Vec<ServerRef>,
+        /// Whether the joint configuration stays until `leave`.
+        manual: bool,
+    },
+    /// `leave`.
+    Leave,
+}
+
+impl MembershipChange {
+    pub(super) fn resolve(&self, names: Resolver) -> Result<ConfigChange, LocalizedText> {
+        Ok(match self {
+            MembershipChange::Add(server) => ConfigChange::Add(names.one(*server)?),
+            MembershipChange::Learner(server) => ConfigChange::Learner(names.one(*server)?),
+            MembershipChange::Remove(server) => ConfigChange::Remove(names.one(*server)?),
+            MembershipChange::Joint { voters, learners, manual } => ConfigChange::Joint {
+                voters: names.all(voters)?,
+                learners: names.all(learners)?,
+                manual: *manual,
+            },
+            MembershipChange::Leave => ConfigChange::Leave,
+        })
+    }
+}
 
 /// Boots any new servers, and requests the change from the server `at`, or else the latest leader.
 /// Does nothing if any of these actions would be refused.

@@ -19,7 +19,7 @@ pub(super) fn value_by_name<T: Copy>(names: &[(&'static str, T)], text: &str) ->
 
 /// An option and its new value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct RunOptionValue {
+pub struct RunOptionValue {
     row: &'static OptionSpec,
     value: String,
 }

@@ -1,25 +1,28 @@
 //! The one parser of typed lines. It gives a command, or an error that helps the user.
 //!
-//! [`read`] decides what kind of line it is, and a [`CommandParser`] reads the arguments of a named command.
+//! **A line means the same wherever it stands.** Its [`Place`] decides only which commands are allowed, and whether
+//! other text is a write. [`read_command`] finds the kind of line, and a [`CommandParser`] reads a command's arguments.
 
 mod round_commands;
 mod script_commands;
 mod suggestions;
 mod tool_commands;
 
-use super::command::{Command, ConsoleCommand, DiskBehaviourChange, RequestedServerRole};
-use super::dialect::Dialect;
+use super::client_request::ClientRequest;
+use super::command::{Command, DiskBehaviourChange, RequestedServerRole};
 use super::help::{CommandHelp, is_tool_word};
+use super::membership::MembershipChange;
 use super::option_commands::{self, RunOptionValue, is_option, parse_share, value_by_name};
+use super::server_ref::ServerRef;
 use super::site_commands::SiteCommand;
 use super::tokenizer::{
-    CommandToken, SHOWN_MAX, abbreviate, before_comment, join_leader, looks_like_server, split, texts,
-    unknown_name_error,
+    CommandToken, SHOWN_MAX, abbreviate, before_comment, join_leader, looks_like_server, skip_article, split,
+    split_at_semicolons, texts, unknown_name_error,
 };
 use crate::explore::FuzzFeatureSet;
 use crate::i18n::{LocalizedText, all, say};
 use crate::kv::{Op, TEXT_MAX};
-use crate::raft::{ConfigChange, MAX_SERVERS, ReadMode, Rule, ServerId, ServerSet};
+use crate::raft::{MAX_SERVERS, ReadMode, Rule, ServerId};
 use crate::sim::options::NamedVariants;
 use crate::sim::sites::{SiteOperation, parse_site_letter};
 use crate::sim::{LinkPreset, ScheduledFaultKind, Workload, notation};
@@ -36,58 +39,73 @@ pub const LINE_MAX: usize = 2 * TEXT_MAX + 200;
 const RUNS_DEFAULT: u64 = 1000;
 const RUNS_MAX: u64 = 1_000_000;
 
-/// A client's request: the operation, the server to try first, and the read mode.
-pub type ParsedClientRequest = (Op, Option<ServerId>, Option<ReadMode>);
+/// The commands that take keys or values, in which `the leader` is two words like any others.
+const TEXT_COMMANDS: [&str; 13] = [
+    "set",
+    "put",
+    "write",
+    "get",
+    "delete",
+    "append",
+    "cas",
+    "increment",
+    "submit",
+    "propose",
+    "write-here",
+    "read-here",
+    "read-memory",
+];
 
-/// Parses one line.
+/// Where a line stands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Place {
+    Console,
+    /// The page's write field, where a line that is no command is replicated as text.
+    Field,
+    /// A script or a lesson, where a line may also set up the cluster or let time pass.
+    Script,
+}
+
+/// Parses a line of the console.
 ///
 /// # Errors
 /// A sentence that says what is wrong, and shows the correct syntax.
-pub fn parse(line: &str) -> Result<ConsoleCommand, LocalizedText> {
-    read(line, Dialect::Console).map(ConsoleCommand::from)
+pub fn parse(line: &str) -> Result<Command, LocalizedText> {
+    parse_in(line, Place::Console)
 }
 
-/// Reads a client's request, in the same language as the console's. Other text is replicated as it is.
-///
-/// # Errors
-/// When the line is a command for the console, or most likely a mistyped command or option.
-pub fn request(line: &str) -> Result<ParsedClientRequest, LocalizedText> {
-    match read_command(line, Dialect::Request)? {
-        Command::Console(ConsoleCommand::Ask(op, to, mode)) => Ok((op, to, mode)),
-        _ => Err(not_a_request(line)),
+/// Parses a line that may end in a comment.
+pub(crate) fn parse_in(line: &str, place: Place) -> Result<Command, LocalizedText> {
+    let line = line.trim();
+    let statement = before_comment(line);
+    let parsed = read_command(statement, place);
+    let is_only_comment = statement.is_empty() && !line.is_empty();
+    if place == Place::Field && (is_only_comment || parsed.is_err() && is_text(statement)) {
+        return read_text(line);
     }
+
+    // In both cases, a write would silently get another value than was meant.
+    let is_request = parsed.as_ref().is_ok_and(|command| command.op().is_some());
+    if let [first, _, ..] = split_at_semicolons(statement)[..]
+        && (is_request || parsed.is_err() && read_command(first, place).is_ok())
+    {
+        return Err(say!("console-semicolon"));
+    }
+    if is_request && statement != line && statement.ends_with(['=', '←']) {
+        return Err(say!("console-comment-as-value"));
+    }
+    parsed
 }
 
 pub(super) fn not_a_request(line: &str) -> LocalizedText {
     say!("console-not-a-request", line = abbreviate(line.trim()))
 }
 
-/// Parses a line that may end in a comment.
-pub(crate) fn read(line: &str, dialect: Dialect) -> Result<Command, LocalizedText> {
-    read_command(strip_comment(line, dialect), dialect)
-}
-
-/// Returns a line without its comment, unless the line is a command the way that releases have read it.
-pub(crate) fn strip_comment(line: &str, dialect: Dialect) -> &str {
-    let command = before_comment(line);
-    let released = match dialect {
-        _ if command.is_empty() => return if dialect.has_script_commands() { command } else { line },
-        Dialect::OldLesson => return line,
-        // Format 3 was released without regard to single quotes and backslashes.
-        Dialect::Lesson => {
-            let mut cuts = line.match_indices(" #").map(|(at, _)| line[..at].trim_end());
-            cuts.find(|before| before.matches('"').count() % 2 == 0).unwrap_or(line)
-        }
-        // In `x = 1 # first`, the value takes the rest of the line.
-        _ => line,
-    };
-    if released != command && read_command(released, dialect).is_ok() { released } else { command }
-}
-
-/// Parses a line without a comment. Each later reading is tried only where the earlier ones fail, so it changes no
-/// line that works.
-pub(crate) fn read_command(line: &str, dialect: Dialect) -> Result<Command, LocalizedText> {
-    if let Some(command) = script_commands::read(line, dialect) {
+/// Parses a command in which `#` and `;` are characters like any other.
+pub(crate) fn read_command(line: &str, place: Place) -> Result<Command, LocalizedText> {
+    if place == Place::Script
+        && let Some(command) = script_commands::read(line)
+    {
         return command;
     }
     if line.len() > LINE_MAX {
@@ -95,45 +113,18 @@ pub(crate) fn read_command(line: &str, dialect: Dialect) -> Result<Command, Loca
     }
 
     let words = split(line)?;
-    let Some((first, rest)) = words.split_first() else { return Ok(ConsoleCommand::Nothing.into()) };
-    let mut why = match read_words(line, &words, dialect, None) {
-        Ok(command) => return Ok(command),
-        Err(why) => why,
-    };
-
-    // `status = active` is no valid command, so it writes a key.
-    if dialect != Dialect::CodeSample
-        && let Some(op) = parse_shorthand(line, &words, |_| false)
-    {
-        return Ok(op.into());
-    }
-
-    let is_text = dialect.takes_text() && !is_meant_as_command(first, rest, dialect);
-    let is_stored_text = dialect == Dialect::CodeSample || dialect.is_frozen() && is_text;
-    if !is_stored_text && line.to_ascii_lowercase().contains("leader") {
-        let words = join_leader(words.iter().cloned());
-        let read_on = |leader| read_words(line, &words, dialect, Some(leader));
-        let readings = Vec::from_iter(ServerId::first(MAX_SERVERS).map(read_on));
-        // If all leaders give the same command, as in `delete the leader`, the word stood for no server.
-        if readings.iter().flatten().any(|one| readings.iter().any(|other| other.as_ref() != Ok(one))) {
-            return Ok(Command::OnLeader(readings));
-        }
-        why = readings.into_iter().find_map(Result::err).unwrap_or(why);
-    }
-    if is_text {
-        return read_text(line.trim());
-    }
-    Err(if dialect.has_script_commands() { script_commands::reword_unknown(&first.text, why) } else { why })
+    let Some(first) = words.first() else { return Ok(Command::Nothing) };
+    read_words(line, &words).or_else(|why| match parse_shorthand(line, &words, |_| false) {
+        // `status = active` is no valid command, so it writes a key.
+        Some(op) => Ok(op.into()),
+        None if place == Place::Script => Err(script_commands::reword_unknown(&first.text, why)),
+        None => Err(why),
+    })
 }
 
-fn read_words(
-    line: &str,
-    words: &[CommandToken],
-    dialect: Dialect,
-    leader: Option<ServerId>,
-) -> Result<Command, LocalizedText> {
-    let Some((first, rest)) = words.split_first() else { return Ok(ConsoleCommand::Nothing.into()) };
-    // Earlier releases lacked these two commands, so their lessons may use the names as keys.
+fn read_words(line: &str, words: &[CommandToken]) -> Result<Command, LocalizedText> {
+    let Some((first, rest)) = words.split_first() else { return Ok(Command::Nothing) };
+    // These two commands would take `=` for an argument.
     let is_reserved = |key: &str| {
         !is_tool_word(key)
             && CommandHelp::of(key).is_some_and(|help| !["sites", "client"].contains(&help.name))
@@ -142,8 +133,11 @@ fn read_words(
         return Ok(op.into());
     }
 
-    let help = find_command(first, dialect).ok_or_else(|| no_command(first, rest))?;
-    CommandParser { help, words: rest, line, dialect, leader }.command().map_err(|why| {
+    let help =
+        CommandHelp::of(&first.text).filter(|_| !first.quoted).ok_or_else(|| no_command(first, rest))?;
+    let arguments =
+        if TEXT_COMMANDS.contains(&help.name) { rest.to_vec() } else { join_leader(rest.iter().cloned()) };
+    CommandParser { help, words: &arguments, line }.command().map_err(|why| {
         let near = match help.name {
             "set" | "option" | "options" | "rule" | "rules" => meant_rule(first, rest),
             // `heartbeat` and `duplicate` are options too.
@@ -159,24 +153,20 @@ fn read_words(
     })
 }
 
-fn find_command(word: &CommandToken, dialect: Dialect) -> Option<&'static CommandHelp> {
-    let help = CommandHelp::of(&word.text).filter(|_| !word.quoted)?;
-    (!dialect.is_frozen() || !round_commands::NAMES.contains(&help.name)).then_some(help)
-}
-
-/// Whether a line that fails as a command should get that error, instead of being replicated.
-fn is_meant_as_command(first: &CommandToken, rest: &[CommandToken], dialect: Dialect) -> bool {
+/// Whether a line that fails as a command is meant as text. Any other should get the command's error.
+fn is_text(line: &str) -> bool {
+    let words = if line.len() <= LINE_MAX { split(line).unwrap_or_default() } else { Vec::new() };
+    let Some((first, rest)) = words.split_first() else { return false };
     // Text such as "client joined" is no command, since it names no server.
     let names_server = rest.first().is_some_and(looks_like_server);
-    let is_command = find_command(&CommandToken::plain(&first.text), dialect)
+    let is_command = CommandHelp::of(&first.text)
         .is_some_and(|help| names_server || help.name != "client" && !is_tool_word(&first.text));
-    is_command || meant_option(first, rest).is_some()
+    !is_command && meant_option(first, rest).is_none()
 }
 
 /// Replicates a text, unless it is a command with a typo in its first word.
 fn read_text(text: &str) -> Result<Command, LocalizedText> {
-    let is_valid =
-        |near: &String| split(near).and_then(|it| read_words(near, &it, Dialect::Request, None)).is_ok();
+    let is_valid = |near: &String| split(near).and_then(|it| read_words(near, &it)).is_ok();
     match correct_first_word(text).filter(is_valid) {
         Some(near) => Err(say!("console-no-request", line = abbreviate(text), near = abbreviate(&near))),
         None => Ok(Op::Submit { text: text.into() }.into()),
@@ -208,7 +198,7 @@ fn parse_shorthand(line: &str, words: &[CommandToken], is_reserved: fn(&str) -> 
 fn parse_update(line: &str, words: &[CommandToken]) -> Option<Op> {
     let (_, words) = words.split_first().filter(|(first, _)| first.text.eq_ignore_ascii_case("update"))?;
     let help = CommandHelp::of("set")?;
-    CommandParser { help, words, line, dialect: Dialect::Console, leader: None }.op().ok()
+    CommandParser { help, words, line }.op().ok()
 }
 
 /// Parses the arguments of a recognised command.
@@ -216,9 +206,6 @@ struct CommandParser<'a> {
     help: &'static CommandHelp,
     words: &'a [CommandToken],
     line: &'a str,
-    dialect: Dialect,
-    /// The server that the word `leader` stands for, if it may stand for one.
-    leader: Option<ServerId>,
 }
 
 impl CommandParser<'_> {
@@ -233,58 +220,57 @@ impl CommandParser<'_> {
             "kill" if self.names_site() => self.site_operation(SiteOperation::Crash),
             "restart" if self.names_site() => self.site_operation(SiteOperation::Restart),
             "partition" if self.names_site() => self.site_operation(SiteOperation::CutOff),
-            _ => self
-                .round_command()
-                .or_else(|| self.tool_command())
-                .unwrap_or_else(|| self.console_command().map(Command::Console)),
+            _ => {
+                self.round_command().or_else(|| self.tool_command()).unwrap_or_else(|| self.console_command())
+            }
         }
     }
 
-    fn console_command(&self) -> Result<ConsoleCommand, LocalizedText> {
+    fn console_command(&self) -> Result<Command, LocalizedText> {
         match self.help.name {
-            "status" => self.without_arguments(ConsoleCommand::Status),
+            "status" => self.without_arguments(Command::Status),
             "show_log" => match self.words {
-                [] => Ok(ConsoleCommand::ShowLog(None)),
-                [one] => Ok(ConsoleCommand::ShowLog(Some(self.server(one)?))),
+                [] => Ok(Command::ShowLog(None)),
+                [one] => Ok(Command::ShowLog(Some(self.server(one)?))),
                 _ => Err(self.usage_error()),
             },
             "get" => self.parse_get(),
-            "option" | "options" => self.without_arguments(ConsoleCommand::Options),
-            "config" => self.without_arguments(ConsoleCommand::Configurations),
-            "add" => self.one_server().map(|id| ConsoleCommand::Change(ConfigChange::Add(id))),
-            "learner" => self.one_server().map(|id| ConsoleCommand::Change(ConfigChange::Learner(id))),
-            "remove" => self.one_server().map(|id| ConsoleCommand::Change(ConfigChange::Remove(id))),
+            "option" | "options" => self.without_arguments(Command::Options),
+            "config" => self.without_arguments(Command::Configurations),
+            "add" => self.one_server().map(|id| Command::Change(MembershipChange::Add(id), None)),
+            "learner" => self.one_server().map(|id| Command::Change(MembershipChange::Learner(id), None)),
+            "remove" => self.one_server().map(|id| Command::Change(MembershipChange::Remove(id), None)),
             "joint" => self.joint(),
-            "leave" => self.without_arguments(ConsoleCommand::Change(ConfigChange::Leave)),
-            "boot" if self.words.is_empty() => Ok(ConsoleCommand::Boot(None)),
-            "boot" => self.one_server().map(|id| ConsoleCommand::Boot(Some(id))),
-            "transfer" => self.one_server().map(ConsoleCommand::Transfer),
-            "snapshot" => self.servers().map(ConsoleCommand::Snapshot),
-            "tear" => self.servers().map(ConsoleCommand::Tear),
-            "wipe" => self.servers().map(ConsoleCommand::Wipe),
+            "leave" => self.without_arguments(Command::Change(MembershipChange::Leave, None)),
+            "boot" if self.words.is_empty() => Ok(Command::Boot(None)),
+            "boot" => self.one_server().map(|id| Command::Boot(Some(id))),
+            "transfer" => self.one_server().map(Command::Transfer),
+            "snapshot" => self.servers().map(Command::Snapshot),
+            "tear" => self.servers().map(Command::Tear),
+            "wipe" => self.servers().map(Command::Wipe),
             "clock" => self.clock(),
             "disk" => self.disk(),
             "submit" => self.submit(),
-            "kill" => self.servers().map(ConsoleCommand::Kill),
-            "restart" => self.servers().map(ConsoleCommand::Restart),
-            "pause" => self.servers().map(ConsoleCommand::Pause),
-            "resume" => self.servers().map(ConsoleCommand::Resume),
-            "timeout" => self.servers().map(ConsoleCommand::Timeout),
+            "kill" => self.servers().map(Command::Kill),
+            "restart" => self.servers().map(Command::Restart),
+            "pause" => self.servers().map(Command::Pause),
+            "resume" => self.servers().map(Command::Resume),
+            "timeout" => self.servers().map(Command::Timeout),
             "state" => self.state(),
             "partition" => self.partition(),
-            "cut" => self.two_servers().map(|(from, to)| ConsoleCommand::Cut(from, to)),
-            "mend" => self.two_servers().map(|(from, to)| ConsoleCommand::Mend(from, to)),
+            "cut" => self.two_servers().map(|(from, to)| Command::Cut(from, to)),
+            "mend" => self.two_servers().map(|(from, to)| Command::Mend(from, to)),
             "send" => self.send(),
-            "heal" => self.without_arguments(ConsoleCommand::Heal),
+            "heal" => self.without_arguments(Command::Heal),
             "links" => self.links(),
             "schedule" => self.schedule(),
             "workload" => self.workload(),
             "fuzz" => self.fuzz(),
             "rule" => self.rule(),
-            "rules" => self.without_arguments(ConsoleCommand::Rules),
-            "history" => self.without_arguments(ConsoleCommand::History),
+            "rules" => self.without_arguments(Command::Rules),
+            "history" => self.without_arguments(Command::History),
             "help" => self.help(),
-            "clear" => self.without_arguments(ConsoleCommand::Clear),
+            "clear" => self.without_arguments(Command::Clear),
             _ => Err(self.usage_error()),
         }
     }
@@ -299,7 +285,7 @@ impl CommandParser<'_> {
         say!("console-usage-text", usage = self.help.usage(), does = self.help.does())
     }
 
-    fn without_arguments(&self, command: ConsoleCommand) -> Result<ConsoleCommand, LocalizedText> {
+    fn without_arguments(&self, command: Command) -> Result<Command, LocalizedText> {
         if self.words.is_empty() { Ok(command) } else { Err(self.usage_error()) }
     }
 
@@ -326,8 +312,10 @@ impl CommandParser<'_> {
         }
     }
 
-    fn submit(&self) -> Result<ConsoleCommand, LocalizedText> {
-        let ask = |words, to| ConsoleCommand::Ask(Op::Submit { text: texts(words).join(" ") }, to, None);
+    fn submit(&self) -> Result<Command, LocalizedText> {
+        let ask = |words, to| {
+            Command::Ask(ClientRequest { to, ..Op::Submit { text: texts(words).join(" ") }.into() })
+        };
         match self.words {
             [] => Err(self.usage_error()),
             [first, rest @ ..] if !rest.is_empty() && looks_like_server(first) => {
@@ -337,32 +325,32 @@ impl CommandParser<'_> {
             words if words.iter().all(|word| !word.quoted) => {
                 let text =
                     self.line.trim().split_once(char::is_whitespace).map_or("", |(_, rest)| rest.trim());
-                Ok(ConsoleCommand::Ask(Op::Submit { text: text.to_string() }, None, None))
+                Ok(Op::Submit { text: text.to_string() }.into())
             }
             words => Ok(ask(words, None)),
         }
     }
 
-    fn state(&self) -> Result<ConsoleCommand, LocalizedText> {
+    fn state(&self) -> Result<Command, LocalizedText> {
         let (server, target) = match self.words {
-            [] => return Ok(ConsoleCommand::Shorthand),
+            [] => return Ok(Command::Shorthand),
             [server, target] if !server.text.contains(':') && target.text != "/" => (server, target),
             words if words.iter().any(|word| word.text.contains([':', '/'])) => return self.whole_state(),
             _ => return Err(self.usage_error()),
         };
 
-        Ok(ConsoleCommand::State(self.server(server)?, RequestedServerRole::named(&target.text)?))
+        Ok(Command::State(self.server(server)?, RequestedServerRole::named(&target.text)?))
     }
 
-    fn whole_state(&self) -> Result<ConsoleCommand, LocalizedText> {
+    fn whole_state(&self) -> Result<Command, LocalizedText> {
         let text = texts(self.words).join(" ");
         match notation::parse(&text) {
-            Ok(_) => Ok(ConsoleCommand::Open(text)),
+            Ok(_) => Ok(Command::Open(text)),
             Err(why) => Err(say!("console-not-a-state", why)),
         }
     }
 
-    fn fuzz(&self) -> Result<ConsoleCommand, LocalizedText> {
+    fn fuzz(&self) -> Result<Command, LocalizedText> {
         let (words, plan) = match self.words {
             [words @ .., last] if last.text.eq_ignore_ascii_case("all") => (words, FuzzFeatureSet::All),
             words => (words, FuzzFeatureSet::Figure2),
@@ -372,32 +360,32 @@ impl CommandParser<'_> {
             [runs] => runs.text.parse().ok().filter(|runs| (1..=RUNS_MAX).contains(runs)),
             _ => None,
         };
-        runs.map(|runs| ConsoleCommand::Fuzz(plan, runs)).ok_or_else(|| self.usage_error())
+        runs.map(|runs| Command::Fuzz(plan, runs)).ok_or_else(|| self.usage_error())
     }
 
-    fn rule(&self) -> Result<ConsoleCommand, LocalizedText> {
+    fn rule(&self) -> Result<Command, LocalizedText> {
         let [name, on] = self.words else { return Err(self.usage_error()) };
         let near = || suggest(&name.text, Rule::ALL.iter().map(|rule| rule.name()));
         let rule: Rule = name.text.parse().map_err(|_| unknown_name_error("rule", &name.text, near()))?;
         match on.text.to_ascii_lowercase().as_str() {
-            "on" => Ok(ConsoleCommand::Rule(rule, true)),
-            "off" => Ok(ConsoleCommand::Rule(rule, false)),
+            "on" => Ok(Command::Rule(rule, true)),
+            "off" => Ok(Command::Rule(rule, false)),
             _ => Err(say!("console-on-or-off", word = abbreviate(&on.text))),
         }
     }
 
-    fn help(&self) -> Result<ConsoleCommand, LocalizedText> {
+    fn help(&self) -> Result<Command, LocalizedText> {
         match self.words {
-            [] => Ok(ConsoleCommand::Help(None)),
+            [] => Ok(Command::Help(None)),
             [name] => CommandHelp::of(&name.text)
-                .map(|help| ConsoleCommand::Help(Some(help)))
+                .map(|help| Command::Help(Some(help)))
                 .ok_or_else(|| no_command(name, &[])),
             _ => Err(self.usage_error()),
         }
     }
 
     /// Parses `get KEY`, with `--mode` and `--at` in any position.
-    fn parse_get(&self) -> Result<ConsoleCommand, LocalizedText> {
+    fn parse_get(&self) -> Result<Command, LocalizedText> {
         let (mut keys, mut mode, mut at) = (Vec::new(), None, None);
         let mut words = self.words.iter();
         while let Some(word) = words.next() {
@@ -408,7 +396,10 @@ impl CommandParser<'_> {
             };
             let (name, value) = match name.split_once('=') {
                 Some((name, value)) => (name, Some(value)),
-                None => (name, words.next().map(|word| word.text.as_str())),
+                None => {
+                    words = skip_article(words.as_slice()).iter();
+                    (name, words.next().map(|word| word.text.as_str()))
+                }
             };
             let value = CommandToken::plain(value.unwrap_or_default());
             match name.to_ascii_lowercase().as_str() {
@@ -419,7 +410,7 @@ impl CommandParser<'_> {
         }
 
         match <[String; 1]>::try_from(keys) {
-            Ok([key]) => Ok(ConsoleCommand::Ask(Op::Get { key }, at, mode)),
+            Ok([key]) => Ok(Command::Ask(ClientRequest { op: Op::Get { key }, from: None, to: at, mode })),
             Err(_) => Err(self.usage_of_text()),
         }
     }
@@ -489,7 +480,7 @@ impl CommandParser<'_> {
     // Servers.
 
     /// Parses exactly one server.
-    fn one_server(&self) -> Result<ServerId, LocalizedText> {
+    fn one_server(&self) -> Result<ServerRef, LocalizedText> {
         match (self.servers()?.as_slice(), self.help.name) {
             ([one], _) => Ok(*one),
             (_, "add" | "learner" | "remove") => Err(say!("console-one-at-a-time")),
@@ -497,23 +488,23 @@ impl CommandParser<'_> {
         }
     }
 
-    fn joint(&self) -> Result<ConsoleCommand, LocalizedText> {
+    fn joint(&self) -> Result<Command, LocalizedText> {
         let mut words = self.split_arguments(&[',']);
         let is = |word: &CommandToken, name: &str| word.text.eq_ignore_ascii_case(name);
         let manual = words.pop_if(|word| is(word, "manual")).is_some();
         let mut groups = words.split(|word| is(word, "learners"));
         let mut group = || {
             let words = groups.next().unwrap_or_default();
-            words.iter().map(|word| self.server(word)).collect::<Result<ServerSet, _>>()
+            words.iter().map(|word| self.server(word)).collect::<Result<Vec<_>, _>>()
         };
         let (voters, learners) = (group()?, group()?);
         if voters.is_empty() || groups.next().is_some() {
             return Err(self.usage_error());
         }
-        Ok(ConsoleCommand::Change(ConfigChange::Joint { voters, learners, manual }))
+        Ok(Command::Change(MembershipChange::Joint { voters, learners, manual }, None))
     }
 
-    fn clock(&self) -> Result<ConsoleCommand, LocalizedText> {
+    fn clock(&self) -> Result<Command, LocalizedText> {
         let [server, rate] = self.words else { return Err(self.usage_error()) };
         let server = self.server(server)?;
         let slow = rate.text.strip_prefix(['-', '−']);
@@ -521,16 +512,18 @@ impl CommandParser<'_> {
         let ppm = parse_share(much)
             .and_then(|ppm| i32::try_from(ppm).ok())
             .ok_or_else(|| say!("console-not-a-rate", word = abbreviate(&rate.text)))?;
-        Ok(ConsoleCommand::Clock(server, if slow.is_some() { -ppm } else { ppm }))
+        Ok(Command::Clock(server, if slow.is_some() { -ppm } else { ppm }))
     }
 
-    fn disk(&self) -> Result<ConsoleCommand, LocalizedText> {
+    fn disk(&self) -> Result<Command, LocalizedText> {
         let [server, how, rest @ ..] = self.words else { return Err(self.usage_error()) };
         let server = self.server(server)?;
         let change = if ["stall", "stalls"].iter().any(|name| name.eq_ignore_ascii_case(&how.text)) {
             let text = texts(rest).join(" ");
             let span_us = option_commands::parse_time(&text).filter(|_| !rest.is_empty());
-            DiskBehaviourChange::Stall(span_us.ok_or_else(|| say!("console-stall", server))?)
+            DiskBehaviourChange::Stall(
+                span_us.ok_or_else(|| say!("console-stall", server = server.to_string()))?,
+            )
         } else {
             let text = texts(&self.words[1..]).join(" ");
             let known = [
@@ -545,37 +538,29 @@ impl CommandParser<'_> {
                 .or_else(range)
                 .ok_or_else(|| say!("console-not-a-disk", word = abbreviate(&text)))?
         };
-        Ok(ConsoleCommand::Disk(server, change))
+        Ok(Command::Disk(server, change))
     }
 
-    fn send(&self) -> Result<ConsoleCommand, LocalizedText> {
+    fn send(&self) -> Result<Command, LocalizedText> {
         let (ends, empty) = match self.words {
             [ends @ .., last] if last.text.eq_ignore_ascii_case("empty") => (ends, true),
             ends => (ends, false),
         };
         let (from, to) = CommandParser { words: ends, ..*self }.two_servers()?;
-        Ok(ConsoleCommand::Send(from, to, empty))
+        Ok(Command::Send(from, to, empty))
     }
 
-    fn find_leader(&self, word: &CommandToken) -> Option<ServerId> {
-        self.leader.filter(|_| word.is_leader())
-    }
-
-    /// Whether a word is a server in a place where no bare number is.
-    fn names_server(&self, word: &CommandToken) -> bool {
-        looks_like_server(word) || self.find_leader(word).is_some()
-    }
-
-    fn server(&self, word: &CommandToken) -> Result<ServerId, LocalizedText> {
+    fn server(&self, word: &CommandToken) -> Result<ServerRef, LocalizedText> {
         let digits = word.text.trim_start_matches(['S', 's']);
         let whole = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
         let id = if whole { digits.parse().ok().and_then(ServerId::new) } else { None };
-        id.filter(|_| word.text.len() <= digits.len() + 1).or(self.find_leader(word)).ok_or_else(|| {
+        let id = id.filter(|_| word.text.len() <= digits.len() + 1).map(ServerRef::Id);
+        id.or(word.is_leader().then_some(ServerRef::Leader)).ok_or_else(|| {
             say!("console-not-a-server", word = abbreviate(&word.text), last = format!("S{MAX_SERVERS}"))
         })
     }
 
-    fn servers(&self) -> Result<Vec<ServerId>, LocalizedText> {
+    fn servers(&self) -> Result<Vec<ServerRef>, LocalizedText> {
         let words = self.split_list();
         if words.is_empty() {
             return Err(self.usage_error());
@@ -583,7 +568,7 @@ impl CommandParser<'_> {
         words.iter().map(|word| self.server(word)).collect()
     }
 
-    fn two_servers(&self) -> Result<(ServerId, ServerId), LocalizedText> {
+    fn two_servers(&self) -> Result<(ServerRef, ServerRef), LocalizedText> {
         let [one, other] = self.words else { return Err(self.usage_error()) };
         let (one, other) = (self.server(one)?, self.server(other)?);
         if one == other {
@@ -595,7 +580,7 @@ impl CommandParser<'_> {
     /// Returns the arguments of a list such as `S1, S2 and S3`.
     fn split_list(&self) -> Vec<CommandToken> {
         let mut words = self.split_arguments(&[',']);
-        words.retain(|word| !word.is("and") || self.dialect.is_frozen());
+        words.retain(|word| !word.is("and"));
         words
     }
 
@@ -605,12 +590,12 @@ impl CommandParser<'_> {
         join_leader(parts.filter(|part| !part.is_empty()).map(CommandToken::plain))
     }
 
-    fn schedule(&self) -> Result<ConsoleCommand, LocalizedText> {
+    fn schedule(&self) -> Result<Command, LocalizedText> {
         let words = texts(self.words);
         let is = |word: &str, name: &str| word.eq_ignore_ascii_case(name);
         let (fault, rest) = match words.as_slice() {
-            [] => return Ok(ConsoleCommand::Schedules),
-            [stop] if is(stop, "stop") => return Ok(ConsoleCommand::Calm),
+            [] => return Ok(Command::Schedules),
+            [stop] if is(stop, "stop") => return Ok(Command::Calm),
             // Any preset will do to stop the schedule of link failures.
             [links, stop] if is(links, "links") && is(stop, "stop") => {
                 (ScheduledFaultKind::Links(LinkPreset::Halves), &words[1..])
@@ -622,22 +607,22 @@ impl CommandParser<'_> {
         };
 
         match rest {
-            [stop] if is(stop, "stop") => Ok(ConsoleCommand::Schedule(fault, 0, None)),
-            [every] => Ok(ConsoleCommand::Schedule(fault, span_of(every)?, None)),
+            [stop] if is(stop, "stop") => Ok(Command::Schedule(fault, 0, None)),
+            [every] => Ok(Command::Schedule(fault, span_of(every)?, None)),
             [every, word, length] if is(word, "for") => {
-                Ok(ConsoleCommand::Schedule(fault, span_of(every)?, Some(span_of(length)?)))
+                Ok(Command::Schedule(fault, span_of(every)?, Some(span_of(length)?)))
             }
             _ => Err(self.usage_error()),
         }
     }
 
-    fn workload(&self) -> Result<ConsoleCommand, LocalizedText> {
+    fn workload(&self) -> Result<Command, LocalizedText> {
         let words = texts(self.words);
         let is = |word: &str, names: &[&str]| names.iter().any(|name| word.eq_ignore_ascii_case(name));
         let (clients, every, mut rest) = match words.as_slice() {
-            [] => return Ok(ConsoleCommand::Workload(None)),
+            [] => return Ok(Command::Workload(None)),
             [stop] if is(stop, &["stop", "0"]) => {
-                return Ok(ConsoleCommand::Workload(Some(Workload::none())));
+                return Ok(Command::Workload(Some(Workload::none())));
             }
             [n, clients, every, rest @ ..] if is(clients, &["client", "clients"]) => (n, every, rest),
             _ => return Err(self.usage_error()),
@@ -660,49 +645,52 @@ impl CommandParser<'_> {
             }
             rest = others;
         }
-        if rest.is_empty() { Ok(ConsoleCommand::Workload(Some(load))) } else { Err(self.usage_error()) }
+        if rest.is_empty() { Ok(Command::Workload(Some(load))) } else { Err(self.usage_error()) }
     }
 
     fn latency(&self) -> Result<Command, LocalizedText> {
         let mut words = self.split_arguments(&[]);
         let is_oneway = words.pop_if(|word| word.text.eq_ignore_ascii_case("oneway")).is_some();
         let Some((ends, value @ [_, ..])) =
-            words.split_at_checked(2).filter(|(ends, _)| self.names_server(&ends[0]))
+            words.split_at_checked(2).filter(|(ends, _)| names_server(&ends[0]))
         else {
             return Err(self.usage_error());
         };
 
-        let (one, other) = CommandParser { words: ends, ..*self }.two_servers()?;
-        let ways = [(one, other), (other, one)][..if is_oneway { 1 } else { 2 }].to_vec();
+        let (from, to) = CommandParser { words: ends, ..*self }.two_servers()?;
         let value = texts(value).join(" ");
         if !value.eq_ignore_ascii_case("common") {
             RunOptionValue::parse("latency", &value)?;
         }
-        Ok(Command::Link { ways, latency: option_commands::parse_range(&value) })
+        Ok(Command::Latency { from, to, is_oneway, latency: option_commands::parse_range(&value) })
     }
 
-    fn links(&self) -> Result<ConsoleCommand, LocalizedText> {
+    fn links(&self) -> Result<Command, LocalizedText> {
         match self.words {
-            [] => Ok(ConsoleCommand::Links(None)),
-            [preset] => link_preset(&preset.text).map(|preset| ConsoleCommand::Links(Some(preset))),
+            [] => Ok(Command::Links(None)),
+            [preset] => link_preset(&preset.text).map(|preset| Command::Links(Some(preset))),
             _ => Err(self.usage_error()),
         }
     }
 
-    fn partition(&self) -> Result<ConsoleCommand, LocalizedText> {
+    fn partition(&self) -> Result<Command, LocalizedText> {
         let text = texts(&self.split_list()).join(" ");
-        // The narrator writes `{S1, S2} and {S3, S4, S5}`.
-        let marks: &[char] = if self.dialect.is_frozen() { &['|'] } else { &['|', '{', '}'] };
         let mut groups = Vec::new();
-        for part in text.split(marks) {
+        // The narrator writes `{S1, S2} and {S3, S4, S5}`.
+        for part in text.split(['|', '{', '}']) {
             let words = join_leader(part.split_whitespace().map(CommandToken::plain));
-            let group: ServerSet = words.iter().map(|word| self.server(word)).collect::<Result<_, _>>()?;
+            let group: Vec<_> = words.iter().map(|word| self.server(word)).collect::<Result<_, _>>()?;
             if !group.is_empty() {
                 groups.push(group);
             }
         }
-        if groups.is_empty() { Err(self.usage_error()) } else { Ok(ConsoleCommand::Partition(groups)) }
+        if groups.is_empty() { Err(self.usage_error()) } else { Ok(Command::Partition(groups)) }
     }
+}
+
+/// Whether a word is a server in a place where no bare number is.
+fn names_server(word: &CommandToken) -> bool {
+    looks_like_server(word) || word.is_leader()
 }
 
 /// Parses the name of a schedulable fault that takes no argument.

@@ -9,30 +9,38 @@ mod replication;
 mod retry;
 mod stage;
 
-pub(crate) use replication::Replication;
 pub(crate) use stage::MessageKind;
 
 use super::executor::ConsoleActionExecutor;
 use super::output::{ConsoleOutput, describe_refusal, error};
+use super::server_ref::{Resolver, ServerRef};
 use crate::i18n::{LocalizedText, all, say};
-use crate::raft::{MAX_SERVERS, MessageBody, ServerId, ServerSet};
+use crate::raft::{Index, MAX_SERVERS, MessageBody, ServerId, ServerSet};
 use crate::sim::{Action, ClientId, Endpoint, Packet};
 use crate::story::{Aim, MoveStory};
 use crate::timeline::{Run, RunTimestamp};
+use replication::Replication;
 use stage::{Stage, raft_message};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Round {
+pub enum Round {
     /// Without `voters`, all are asked.
     Elect {
-        candidate: ServerId,
-        voters: Option<ServerSet>,
+        candidate: ServerRef,
+        voters: Option<Vec<ServerRef>>,
     },
-    Replicate(Replication),
+    /// The fields are those of a `Replication`, before the servers' names are resolved.
+    Replicate {
+        leader: ServerRef,
+        followers: Option<Vec<ServerRef>>,
+        up_to: Option<Index>,
+        is_unanswered: bool,
+        is_unconfirmed: bool,
+    },
     /// Delivers the oldest message of a kind.
     Deliver {
-        from: ServerId,
-        to: ServerId,
+        from: ServerRef,
+        to: ServerRef,
         kind: MessageKind,
     },
     DropAll,
@@ -64,11 +72,23 @@ impl Round {
     }
 
     fn play(&self, stage: &mut Stage) -> Result<Aim, LocalizedText> {
+        let names = Resolver::of(stage.world());
+        let resolve =
+            |servers: &Option<Vec<ServerRef>>| servers.as_deref().map(|it| names.all(it)).transpose();
         match *self {
-            Round::Elect { candidate, voters } => election::elect(stage, candidate, voters),
-            Round::Replicate(ref replication) => replication.play(stage),
+            Round::Elect { candidate, ref voters } => {
+                election::elect(stage, names.one(candidate)?, resolve(voters)?)
+            }
+            Round::Replicate { leader, ref followers, up_to, is_unanswered, is_unconfirmed } => {
+                let leader = names.one(leader)?;
+                Replication { leader, followers: resolve(followers)?, up_to, is_unanswered, is_unconfirmed }
+                    .play(stage)
+            }
             Round::Retry(client) => retry::retry(stage, client),
-            Round::Deliver { from, to, kind } => deliver(stage, from, to, kind),
+            Round::Deliver { from, to, kind } => {
+                let (from, to) = names.two(from, to)?;
+                deliver(stage, from, to, kind)
+            }
             Round::DropAll => {
                 stage.drop_where(|_| true);
                 Ok(Aim::Messages)

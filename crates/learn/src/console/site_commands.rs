@@ -8,7 +8,7 @@ use crate::sim::sites::{SiteLayout, SiteOperation, site_letter};
 use crate::sim::{ActionRefusal, World};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum SiteCommand {
+pub enum SiteCommand {
     Show,
     /// The texts are read when the command runs, since their meaning depends on the cluster's size.
     Arrange {

@@ -1,4 +1,4 @@
-//! Splits a line into words, finds its comment, and quotes unknown words in errors.
+//! Splits a line into words, finds its comment, and quotes words again.
 
 use crate::i18n::{LocalizedText, say};
 use crate::raft::ServerId;
@@ -14,11 +14,13 @@ pub(super) struct CommandToken {
     pub(super) quoted: bool,
     /// Where the word ends in its line, in bytes.
     pub(super) end: usize,
+    /// Where its semicolons outside quotes are in its line.
+    semicolons: Vec<usize>,
 }
 
 impl CommandToken {
     pub(super) fn plain(text: impl Into<String>) -> CommandToken {
-        CommandToken { text: text.into(), quoted: false, end: 0 }
+        CommandToken { text: text.into(), quoted: false, end: 0, semicolons: Vec::new() }
     }
 
     /// Whether this is the keyword, in any case and without quotes.
@@ -40,9 +42,21 @@ pub(super) fn split(line: &str) -> Result<Vec<CommandToken>, LocalizedText> {
 }
 
 /// Returns the part of a line before its comment, which begins at a `#` that starts a word.
-pub(super) fn before_comment(line: &str) -> &str {
+pub(crate) fn before_comment(line: &str) -> &str {
     let comment = scan(line).find(|(start, _)| line[*start..].starts_with('#'));
     comment.map_or(line, |(start, _)| line[..start].trim_end())
+}
+
+/// Splits a line at each semicolon outside quotes.
+pub(crate) fn split_at_semicolons(line: &str) -> Vec<&str> {
+    let mut parts = Vec::new();
+    let mut start = 0;
+    for at in scan(line).filter_map(|(_, word)| word.ok()).flat_map(|word| word.semicolons) {
+        parts.push(&line[start..at]);
+        start = at + 1;
+    }
+    parts.push(&line[start..]);
+    parts
 }
 
 /// Reads each word, and returns it with its start.
@@ -68,6 +82,9 @@ fn read_word(line: &str, start: usize) -> Result<CommandToken, LocalizedText> {
             word.text.push(letter);
         }
         word.end = line.len() - letters.as_str().len();
+        if letter == ';' {
+            word.semicolons.push(word.end - 1);
+        }
     }
     Ok(word)
 }
@@ -86,6 +103,24 @@ fn read_quoted(quote: char, letters: &mut std::str::Chars, text: &mut String) ->
         }
     }
     Err(say!("console-open-quote", quote = quote.to_string()))
+}
+
+/// Returns a word that stands for exactly this text.
+pub(crate) fn quote(text: &str) -> String {
+    format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""))
+}
+
+pub(super) fn quote_unless_plain(text: &str) -> String {
+    let is_plain = !text.is_empty() && text.chars().all(|letter| letter.is_alphanumeric() || letter == '_');
+    if is_plain { text.into() } else { quote(text) }
+}
+
+/// Skips the `the` of `the leader`, in a command whose other words may be any text.
+pub(super) fn skip_article(words: &[CommandToken]) -> &[CommandToken] {
+    match words {
+        [article, next, ..] if article.is("the") && next.is("leader") => &words[1..],
+        _ => words,
+    }
 }
 
 /// Makes one word of `the leader`, so that it fits wherever a server's name does.

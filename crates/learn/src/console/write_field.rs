@@ -1,23 +1,27 @@
 //! Reads a line of the page's write field, where students also type what their own Raft programs take.
 
-use super::command::{Command, ConsoleCommand, RequestedServerRole};
-use super::dialect::Dialect;
+use super::client_request::ClientRequest;
+use super::command::{Command, RequestedServerRole};
 use super::doubts::correct_assignment;
-use super::parse::{LINE_MAX, ParsedClientRequest, not_a_request, read};
+use super::parse::{LINE_MAX, Place, not_a_request, parse, parse_in};
+use super::server_ref::ServerRef;
 use super::tokenizer::{abbreviate, parse_server_and_role, split};
 use crate::i18n::{LocalizedText, say};
 use crate::kv::Op;
+use crate::raft::{ReadMode, ServerId};
+
+/// A request whose client the page chooses: the operation, the server to try first, and the read mode.
+pub type ParsedClientRequest = (Op, Option<ServerId>, Option<ReadMode>);
 
 /// What a line of the write field asks for.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum FieldLine {
     /// The page sends its default request.
     Empty,
     /// A client's request.
     Request(ParsedClientRequest),
     /// A command of the console.
-    Command(ConsoleCommand),
+    Command(Command),
     /// The answer to `exit` or `quit`, which have nothing to end.
     Remark(LocalizedText),
 }
@@ -46,16 +50,21 @@ impl FieldLine {
                     && !role.quoted
                     && let Some((server, role)) = parse_server_and_role(&server.text, &role.text) =>
             {
-                ConsoleCommand::State(server, RequestedServerRole::named(role)?).into()
+                Command::State(server.into(), RequestedServerRole::named(role)?)
             }
             [_, ..] if let Some(near) = correct_assignment(line) => {
                 return Err(say!("console-no-request", line = abbreviate(line.trim()), near));
             }
-            _ => read(line, Dialect::Field)?,
+            _ => parse_in(line, Place::Field)?,
         };
-        Ok(match command.into() {
-            ConsoleCommand::Nothing => FieldLine::Empty,
-            ConsoleCommand::Ask(op, to, mode) => FieldLine::Request((op, to, mode)),
+        Ok(match command {
+            Command::Nothing => FieldLine::Empty,
+            Command::Ask(ClientRequest { op, from: None, to: None, mode }) => {
+                FieldLine::Request((op, None, mode))
+            }
+            Command::Ask(ClientRequest { op, from: None, to: Some(ServerRef::Id(to)), mode }) => {
+                FieldLine::Request((op, Some(to), mode))
+            }
             command => FieldLine::Command(command),
         })
     }
@@ -75,8 +84,8 @@ impl FieldLine {
 
     /// Whether the command's answer says more than the narrator, who sees only single messages.
     #[must_use]
-    pub fn has_own_answer(command: &ConsoleCommand) -> bool {
-        matches!(Command::from(command.clone()), Command::Round(_))
+    pub fn has_own_answer(command: &Command) -> bool {
+        matches!(command, Command::Round(_))
     }
 }
 
@@ -85,8 +94,8 @@ fn read_quoted_write(text: &str) -> Option<Command> {
     let verb = text.split_whitespace().next()?;
     let is_write =
         ["set", "update"].iter().any(|known| known.eq_ignore_ascii_case(verb)) && text.contains('=');
-    let command = read(text, Dialect::Console).ok().filter(|_| is_write)?;
-    matches!(command, Command::Console(ConsoleCommand::Ask(Op::Put { .. }, ..))).then_some(command)
+    let command = parse(text).ok().filter(|_| is_write)?;
+    matches!(command.op(), Some(Op::Put { .. })).then_some(command)
 }
 
 #[cfg(test)]
@@ -108,11 +117,11 @@ mod tests {
             ("\"kill S1\"", "submit kill S1"),
         ] {
             let command = match FieldLine::read(typed).unwrap() {
-                FieldLine::Request((op, to, mode)) => ConsoleCommand::Ask(op, to, mode),
+                FieldLine::Request((op, None, None)) => op.into(),
                 FieldLine::Command(command) => command,
                 other => panic!("{typed}: {other:?}"),
             };
-            assert_eq!(Ok(command.into()), read(meant, Dialect::Console), "{typed}");
+            assert_eq!(Ok(command), parse(meant), "{typed}");
         }
         for line in ["exit", " QUIT "] {
             assert!(

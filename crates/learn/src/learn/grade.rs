@@ -190,6 +190,14 @@ impl AssignmentGrader {
     /// Grades work that was carried over from other texts of the lesson. A run that solves a changed task
     /// settles its edit in `work`, and an answer that a flawed key can't mark gets one.
     pub fn grade_carried(&self, work: &mut CarriedWork) -> StudentGrade {
+        for (step, task) in &self.tasks {
+            let is_moved =
+                |it: &&SubmittedSolution| it.step == *step && task.begins_with_other_writes(&it.run);
+            let moved = work.progress.works.iter().filter(is_moved);
+            let replayed =
+                Vec::from_iter(moved.flat_map(|solution| replay_moves(solution, task, EVENTS_MAX)));
+            work.progress.works.extend(replayed);
+        }
         for (solution, has_same_scene) in std::mem::take(&mut work.earlier_runs) {
             let step = solution.step;
             let is_same = work

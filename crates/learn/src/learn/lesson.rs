@@ -8,6 +8,7 @@ mod attempt;
 mod authoring;
 pub(super) mod corrections;
 mod display_settings;
+mod earlier_commands;
 mod error_list;
 mod experiment_cache;
 mod experiment_step;
@@ -40,6 +41,7 @@ pub use authoring::validate::{judge, judge_presented};
 pub use display_settings::{
     LessonButtonOrSlider, LessonImage, LessonPresentation, StepPresentation, unversioned,
 };
+pub(crate) use earlier_commands::requote_script;
 pub use error_list::LessonErrors;
 pub(super) use experiment_cache::ExperimentResultsCache;
 pub use experiment_step::ExperimentLessonStep;
@@ -57,11 +59,12 @@ pub use majorities_block::MajoritiesBlock;
 pub use parser::{TEXT_MAX, parse, parse_presented};
 pub(crate) use run_to_script::apply_as_line;
 pub use run_to_script::{commands, opening};
-pub use script::{InFlightMessageAction, LessonScript, ScriptCommand};
+pub use script::{LessonCommand, LessonScript};
 pub use shown_lesson::ShownLesson;
 pub use tools_for_actions::TOOLS;
 
 use crate::check::goal::Goal;
+use crate::console::Command;
 use crate::raft::Rule;
 use crate::sim::Setup;
 use crate::timeline::{Run, StartState};
@@ -92,6 +95,8 @@ pub struct LessonStep {
     pub opening: Option<LessonStartBlock>,
     /// The names of the offered tools. `None` offers all.
     pub tools: Option<Vec<String>>,
+    /// The commands of the step's buttons and sliders. Their actions are allowed, however the learner performs them.
+    pub button_commands: Vec<Command>,
     /// The prediction that the step asks for.
     pub question: Option<PredictionQuestion>,
     /// The goals to reach. [`StepPresentation::kept`] says whether they have to hold at once.

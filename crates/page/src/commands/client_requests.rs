@@ -16,7 +16,7 @@ use crate::state::run_store::{NoticeKind, RunStore, sides};
 use wasm_bindgen::JsCast;
 use wavetank_base::i18n::say;
 use wavetank_explain::explain::{EventDescriptionContext, sentence};
-use wavetank_learn::console::{ConsoleCommand, FieldLine, ParsedClientRequest, other_meaning};
+use wavetank_learn::console::{Command, FieldLine, ParsedClientRequest, other_meaning};
 use wavetank_raft::{ReadMode, ServerId};
 use wavetank_sim::kv::Op;
 use wavetank_sim::sim::{Action, ClientId, Server};
@@ -171,9 +171,8 @@ pub fn default_request(run_store: &RunStore, route: RequestRoute) -> Op {
 /// Whether the write field may run a command. The console ignores a lesson's restrictions, so a restricted step
 /// allows only those that change nothing.
 #[must_use]
-pub fn allows_command(run_store: &RunStore, command: &ConsoleCommand) -> bool {
-    !is_restricted(run_store)
-        || matches!(command, ConsoleCommand::Status | ConsoleCommand::ShowLog(..) | ConsoleCommand::Help(..))
+pub fn allows_command(run_store: &RunStore, command: &Command) -> bool {
+    !is_restricted(run_store) || matches!(command, Command::Status | Command::ShowLog(..) | Command::Help(..))
 }
 
 /// Parses and submits a client request, or the default one if `text` is empty. Returns whether the request was

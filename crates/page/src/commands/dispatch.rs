@@ -6,7 +6,7 @@
 use super::lesson_restrictions::{check_allowed, updates_links};
 use crate::state::run_store::{NoticeKind, RunStore};
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::console::{ConsoleCommand, ConsoleOutput, ConsoleShell};
+use wavetank_learn::console::{Command, ConsoleOutput, ConsoleShell};
 use wavetank_learn::learn::what_if::moves;
 use wavetank_sim::sim::sites::list_link_updates;
 use wavetank_sim::sim::{Action, ActionRefusal, EventId, World};
@@ -145,7 +145,7 @@ pub fn execute_console_line(
     run_store: &RunStore,
     shell: &mut ConsoleShell,
     line: &str,
-    parsed: Result<ConsoleCommand, LocalizedText>,
+    parsed: Result<Command, LocalizedText>,
 ) -> Vec<ConsoleOutput> {
     shell.set_updates_links(updates_links(run_store));
     let execute = |run: &mut dyn RunDriver, save: &mut dyn FnMut(RunTimestamp, &Action)| {

@@ -21,7 +21,7 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::console::{ConsoleCommand, ConsoleOutput, ConsoleShell, FieldLine, parse};
+use wavetank_learn::console::{Command, ConsoleOutput, ConsoleShell, FieldLine, parse};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 
@@ -75,13 +75,8 @@ impl ConsoleStore {
     }
 
     /// Executes a command line, and prints its output.
-    fn execute_line(
-        &mut self,
-        run_store: &RunStore,
-        line: &str,
-        parsed: Result<ConsoleCommand, LocalizedText>,
-    ) {
-        let is_help = matches!(parsed, Ok(ConsoleCommand::Help(None)));
+    fn execute_line(&mut self, run_store: &RunStore, line: &str, parsed: Result<Command, LocalizedText>) {
+        let is_help = matches!(parsed, Ok(Command::Help(None)));
         self.completions.clear();
         if !line.trim().is_empty() {
             self.add(ConsoleEntry::Typed(line.trim().to_string()));

@@ -217,8 +217,8 @@ fn the_picture_is_true_after_each_command_of_each_lesson() {
                 let then = step.question.iter().flat_map(|question| &question.then);
                 for command in then.chain([way]).flat_map(|script| &script.moves) {
                     let start = run.world().events();
-                    LessonScript { line: 1, moves: vec![command.clone()] }.perform(&mut run).unwrap();
-                    checker.check(&run, [since, start], focus, &format!("{place}, line {}", command.0));
+                    LessonScript { moves: vec![command.clone()], ..*way }.perform(&mut run).unwrap();
+                    checker.check(&run, [since, start], focus, &format!("{place}, line {}", command.line));
                 }
             }
         }

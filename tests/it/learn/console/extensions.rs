@@ -2,9 +2,11 @@
 
 use super::{answer, ask, cluster, in_state, later, leader, role, s, say, table};
 use std::collections::BTreeSet;
-use wavetank::console::{COMMANDS, ConsoleCommand, ConsoleOutput, ConsoleShell, complete, parse};
+use wavetank::console::{
+    COMMANDS, ClientRequest, Command, ConsoleOutput, ConsoleShell, MembershipChange, complete, parse,
+};
 use wavetank::kv::Op;
-use wavetank::raft::{ConfigChange, ReadMode, RoleName, Rule, ServerId, ServerSet, Timer, TimerRange};
+use wavetank::raft::{ReadMode, RoleName, Rule, ServerId, ServerSet, Timer, TimerRange};
 use wavetank::sim::{Action, LinkPreset, SimOptions};
 use wavetank::timeline::Run;
 
@@ -245,11 +247,13 @@ fn reads_of_every_kind_are_answered() {
     assert!(ask(&mut run, &format!("get x --mode local --at {old}")).ends_with(": 1"));
     assert_eq!(
         parse("read k --at s2 --mode Lease"),
-        Ok(ConsoleCommand::Ask(Op::Get { key: "k".into() }, Some(s(2)), Some(ReadMode::Lease)))
+        Ok(Command::Ask(ClientRequest {
+            to: Some(s(2).into()),
+            mode: Some(ReadMode::Lease),
+            ..Op::get("k").into()
+        }))
     );
-    assert!(
-        matches!(parse("get \"--mode\""), Ok(ConsoleCommand::Ask(Op::Get { key }, None, None)) if key == "--mode")
-    );
+    assert_eq!(parse("get \"--mode\""), Ok(Op::get("--mode").into()));
     for (line, says) in [
         ("get", "Usage: get KEY"),
         ("get a b", "Text with spaces goes in quotes."),
@@ -373,12 +377,12 @@ fn every_option_is_listed_and_can_be_set() {
         let why = answer(&mut run, line).unwrap_err();
         assert!(why.starts_with(says), "{line}: {why}");
     }
-    assert!(matches!(parse("set colour red"), Ok(ConsoleCommand::Ask(Op::Put { .. }, None, None))));
-    assert!(matches!(parse("set 'prevot' on"), Ok(ConsoleCommand::Ask(Op::Put { .. }, None, None))));
-    assert!(matches!(parse("set colour \"on\""), Ok(ConsoleCommand::Ask(Op::Put { .. }, None, None))));
-    assert!(matches!(parse("set prevot"), Ok(ConsoleCommand::Ask(Op::Set { .. }, None, None))));
-    assert!(matches!(parse("set 'lease'"), Ok(ConsoleCommand::Ask(Op::Set { .. }, None, None))));
-    assert!(matches!(parse("put lease on"), Ok(ConsoleCommand::Ask(Op::Put { .. }, None, None))));
+    assert!(matches!(parse("set colour red"), Ok(Command::Ask(ClientRequest { op: Op::Put { .. }, .. }))));
+    assert!(matches!(parse("set 'prevot' on"), Ok(Command::Ask(ClientRequest { op: Op::Put { .. }, .. }))));
+    assert!(matches!(parse("set colour \"on\""), Ok(Command::Ask(ClientRequest { op: Op::Put { .. }, .. }))));
+    assert!(matches!(parse("set prevot"), Ok(Command::Ask(ClientRequest { op: Op::Set { .. }, .. }))));
+    assert!(matches!(parse("set 'lease'"), Ok(Command::Ask(ClientRequest { op: Op::Set { .. }, .. }))));
+    assert!(matches!(parse("put lease on"), Ok(Command::Ask(ClientRequest { op: Op::Put { .. }, .. }))));
 }
 
 #[test]
@@ -421,17 +425,17 @@ fn what_is_wrong_is_reported_with_what_to_write() {
         assert!(why.contains(says), "{line}: {why}");
     }
     let change = |line| match parse(line) {
-        Ok(ConsoleCommand::Change(change)) => change,
+        Ok(Command::Change(change, None)) => change,
         other => panic!("{line}: {other:?}"),
     };
-    let joint = |voters: &[u8], learners: &[u8], manual| ConfigChange::Joint {
-        voters: set(voters),
-        learners: set(learners),
+    let joint = |voters: &[u8], learners: &[u8], manual| MembershipChange::Joint {
+        voters: voters.iter().map(|number| s(*number).into()).collect(),
+        learners: learners.iter().map(|number| s(*number).into()).collect(),
         manual,
     };
     assert_eq!(change("joint S1,S2 S6"), joint(&[1, 2, 6], &[], false));
     assert_eq!(change("JOINT s1 LEARNERS s2 s3 MANUAL"), joint(&[1], &[2, 3], true));
-    assert_eq!(change("leave"), ConfigChange::Leave);
+    assert_eq!(change("leave"), MembershipChange::Leave);
 }
 
 #[test]

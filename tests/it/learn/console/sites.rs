@@ -1,7 +1,8 @@
 //! Sites: their text, their links, and what has to follow when something else changes.
 
+use super::request;
 use super::{answer, cluster, s, say};
-use wavetank::console::{ConsoleOutput, ConsoleShell, complete, request};
+use wavetank::console::{ConsoleOutput, ConsoleShell, complete};
 use wavetank::kv::Op;
 use wavetank::learn::lesson::{TaskAttempt, parse_presented};
 use wavetank::sim::sites::SiteLayout;

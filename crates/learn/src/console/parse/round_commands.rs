@@ -2,23 +2,18 @@
 
 use super::super::command::Command;
 use super::super::option_commands::value_by_name;
-use super::super::rounds::{MessageKind, Replication, Round};
+use super::super::rounds::{MessageKind, Round};
+use super::super::server_ref::ServerRef;
 use super::super::tokenizer::CommandToken;
 use super::CommandParser;
 use super::script_commands::goal_error;
 use crate::i18n::LocalizedText;
-use crate::raft::{Index, ServerSet};
+use crate::raft::Index;
 use crate::sim::Endpoint;
-
-/// The commands that a [frozen](super::Dialect::is_frozen) dialect lacks.
-pub(super) const NAMES: [&str; 4] = ["elect", "replicate", "retry", "expect"];
 
 impl CommandParser<'_> {
     /// Returns `None` for any other command, and for `deliver` and `drop` of the oldest message.
     pub(super) fn round_command(&self) -> Option<Result<Command, LocalizedText>> {
-        if self.dialect.is_frozen() {
-            return None;
-        }
         Some(match (self.help.name, self.words) {
             ("elect", _) => self.elect().map(Command::Round),
             ("replicate", _) => self.replicate().map(Command::Round),
@@ -49,7 +44,7 @@ impl CommandParser<'_> {
             words.drain(at..at + 3);
         }
         let followers = self.servers_after("to", &words)?;
-        Ok(Round::Replicate(Replication { leader, followers, up_to, is_unanswered, is_unconfirmed }))
+        Ok(Round::Replicate { leader, followers, up_to, is_unanswered, is_unconfirmed })
     }
 
     fn retry(&self) -> Result<Round, LocalizedText> {
@@ -75,13 +70,11 @@ impl CommandParser<'_> {
         &self,
         keyword: &str,
         words: &[CommandToken],
-    ) -> Result<Option<ServerSet>, LocalizedText> {
+    ) -> Result<Option<Vec<ServerRef>>, LocalizedText> {
         match words {
             [] => Ok(None),
             [first, all] if first.is(keyword) && all.is("all") => Ok(None),
-            [first, words @ ..] if first.is(keyword) => {
-                Ok(Some(CommandParser { words, ..*self }.servers()?.into_iter().collect()))
-            }
+            [first, words @ ..] if first.is(keyword) => Ok(Some(CommandParser { words, ..*self }.servers()?)),
             _ => Err(self.usage_error()),
         }
     }

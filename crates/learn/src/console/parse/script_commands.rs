@@ -1,15 +1,12 @@
 //! Parses the lines that only scripts and lessons have. They are read as plain text, since goals and JSON have
 //! quotes of their own.
 
-use super::super::command::{Command, ScriptOnly};
-use super::super::dialect::Dialect;
+use super::super::command::Command;
 use super::super::help::CommandHelp;
-use super::super::manual_commands::ManualCommand;
 use super::super::option_commands::parse_time;
 use super::super::tokenizer::unknown_name_error;
 use crate::check::goal::GoalParseError;
 use crate::i18n::{LocalizedText, say};
-use crate::kv::Op;
 use crate::raft::MAX_SERVERS;
 use crate::sim::Seed;
 use crate::spelling::nearest;
@@ -22,57 +19,35 @@ pub(crate) const WAIT_US_MAX: u64 = 60_000_000;
 pub(crate) const EVENTS_MAX: u64 = 200_000;
 
 /// Returns `None` for any other line.
-pub(super) fn read(line: &str, dialect: Dialect) -> Option<Result<Command, LocalizedText>> {
-    if !dialect.has_script_commands() {
-        return None;
-    }
-
+pub(super) fn read(line: &str) -> Option<Result<Command, LocalizedText>> {
     let line = line.trim();
     let (word, rest) = line.split_once(char::is_whitespace).unwrap_or((line, ""));
     let rest = rest.trim();
     // `seed = 5` writes a key.
     let is_write = rest.starts_with(['=', '←', '?']);
-    let command = match word.to_ascii_lowercase().as_str() {
+    Some(match word.to_ascii_lowercase().as_str() {
         _ if line.starts_with('{') => serde_json::from_str(line)
-            .map(ScriptOnly::Saved)
+            .map(Command::Saved)
             .map_err(|why| say!("lesson-no-action", why = why.to_string())),
-        "wait" | "until" | "at" if is_write && dialect == Dialect::CodeSample => {
-            Err(unknown_name_error("blockCommand", word, None))
-        }
         _ if is_write => return None,
         "wait" => parse_wait(rest),
-        "until" => rest.parse().map(ScriptOnly::Until).map_err(|why| goal_error(&why)),
-        "servers" => parse_server_count(rest).map(ScriptOnly::Servers),
-        "seed" => parse_seed(rest).map(ScriptOnly::Seed),
-        "propose" if dialect.has_verbatim_proposals() && word == "propose" => {
-            return parse_verbatim_proposal(rest, dialect).map(Ok);
-        }
+        "until" => rest.parse().map(Command::Until).map_err(|why| goal_error(&why)),
+        "servers" => parse_server_count(rest).map(Command::Servers),
+        "seed" => parse_seed(rest).map(Command::Seed),
         _ => return None,
-    };
-    Some(command.map(Command::Script))
+    })
 }
 
-fn parse_wait(text: &str) -> Result<ScriptOnly, LocalizedText> {
+fn parse_wait(text: &str) -> Result<Command, LocalizedText> {
     if !text.ends_with(" events") {
         let us = parse_time(text).filter(|us| *us <= WAIT_US_MAX);
-        return us.map(ScriptOnly::Wait).ok_or_else(|| say!("lesson-no-time", found = text));
+        return us.map(Command::Wait).ok_or_else(|| say!("lesson-no-time", found = text));
     }
     match text.trim_end_matches(" events").parse::<u64>() {
-        Ok(events) if events <= EVENTS_MAX => Ok(ScriptOnly::Events(events)),
+        Ok(events) if events <= EVENTS_MAX => Ok(Command::Events(events)),
         Ok(_) => Err(say!("lesson-wait-too-long", most = EVENTS_MAX)),
         Err(_) => Err(say!("lesson-move-usage", usage = "wait 3 events")),
     }
-}
-
-fn parse_verbatim_proposal(text: &str, dialect: Dialect) -> Option<Command> {
-    let (server, write) = text.split_once(' ')?;
-    let (key, value) = write.trim().split_once('=')?;
-    let (key, value) = match dialect {
-        Dialect::Lesson if key.is_empty() => return None,
-        Dialect::Lesson => (key.trim_end(), value.trim_start()),
-        _ => (key, value),
-    };
-    Some(Command::Manual(ManualCommand::Propose(server.parse().ok()?, Op::put(key, value))))
 }
 
 pub(crate) fn parse_server_count(text: &str) -> Result<u8, LocalizedText> {

@@ -1,16 +1,19 @@
 //! Parses the commands that are named after the tools of lessons, and the requests that name a server.
 
-use super::super::command::{Command, ConsoleCommand, RequestedServerRole};
-use super::super::dialect::Dialect;
+use super::super::client_request::ClientRequest;
+use super::super::command::{Command, RequestedServerRole};
 use super::super::help::CommandHelp;
-use super::super::manual_commands::{InFlightMessageAction, ManualCommand};
+use super::super::manual_commands::InFlightMessageAction;
 use super::super::option_commands::value_by_name;
-use super::super::tokenizer::{CommandToken, looks_like_server};
-use super::{CommandParser, not_a_request, parse_shorthand, read_command};
+use super::super::server_ref::{EndpointRef, ServerRef};
+use super::super::tokenizer::{CommandToken, looks_like_server, skip_article};
+use super::{
+    CommandParser, Place, is_text, names_server, not_a_request, parse_shorthand, read_command, read_text,
+};
 use crate::i18n::LocalizedText;
 use crate::kv::Op;
-use crate::raft::{ReadMode, ServerId};
-use crate::sim::{Action, ClientId, Endpoint};
+use crate::raft::ReadMode;
+use crate::sim::Endpoint;
 use crate::spelling::nearest;
 
 impl CommandParser<'_> {
@@ -21,27 +24,23 @@ impl CommandParser<'_> {
             "at" => self.request_to_server(),
             "client" => self.local_request(),
             "write-here" | "read-here" | "read-memory" => self.request_here(),
-            "step-down" => {
-                self.one_server().map(|id| ConsoleCommand::State(id, RequestedServerRole::Follower).into())
-            }
-            "send-heartbeat" => {
-                self.two_servers().map(|(from, to)| ConsoleCommand::Send(from, to, true).into())
-            }
+            "step-down" => self.one_server().map(|id| Command::State(id, RequestedServerRole::Follower)),
+            "send-heartbeat" => self.two_servers().map(|(from, to)| Command::Send(from, to, true)),
             "manual" | "heartbeat" | "propose" | "deliver" | "drop" | "hold" | "release" | "duplicate"
-            | "exchange" => self.manual_command().map(Command::Manual),
+            | "exchange" => self.manual_command(),
             _ => return None,
         })
     }
 
-    fn manual_command(&self) -> Result<ManualCommand, LocalizedText> {
-        let on_message = |kind| self.endpoints().map(|(from, to)| ManualCommand::Message(kind, from, to));
+    fn manual_command(&self) -> Result<Command, LocalizedText> {
+        let on_message = |kind| self.endpoints().map(|(from, to)| Command::Message(kind, from, to));
         match (self.help.name, self.words) {
-            ("manual", []) => Ok(ManualCommand::Mode(true)),
+            ("manual", []) => Ok(Command::Manual(true)),
             ("manual", [word]) => value_by_name(&[("on", true), ("off", false)], &word.text)
-                .map(ManualCommand::Mode)
+                .map(Command::Manual)
                 .ok_or_else(|| self.usage_error()),
-            ("heartbeat", [word]) if let Some(Endpoint::Server(server)) = self.endpoint(word) => {
-                Ok(ManualCommand::Heartbeat(server))
+            ("heartbeat", [word]) if let Some(EndpointRef::Server(server)) = parse_endpoint(word) => {
+                Ok(Command::Heartbeat(server))
             }
             ("propose", _) => {
                 let (server, rest) = self.split_server()?;
@@ -49,49 +48,38 @@ impl CommandParser<'_> {
                     Some(op @ Op::Put { .. }) if !rest.words.first().is_some_and(looks_like_server) => op,
                     _ => rest.write()?,
                 };
-                Ok(ManualCommand::Propose(server, op))
+                Ok(Command::Propose(server, op))
             }
             ("deliver", _) => on_message(InFlightMessageAction::Deliver),
             ("drop", _) => on_message(InFlightMessageAction::Drop),
             ("hold", _) => on_message(InFlightMessageAction::Hold),
             ("release", _) => on_message(InFlightMessageAction::Release),
-            ("duplicate", _) => self.endpoints().map(|(from, to)| ManualCommand::Duplicate(from, to)),
-            ("exchange", _) => self.endpoints().map(|(from, to)| ManualCommand::Exchange(from, to)),
+            ("duplicate", _) => on_message(InFlightMessageAction::Duplicate),
+            ("exchange", _) => self.endpoints().map(|(from, to)| Command::Exchange(from, to)),
             _ => Err(self.usage_error()),
         }
     }
 
     /// Parses a message's sender and receiver.
-    fn endpoints(&self) -> Result<(Endpoint, Endpoint), LocalizedText> {
+    fn endpoints(&self) -> Result<(EndpointRef, EndpointRef), LocalizedText> {
         let [from, to] = self.words else { return Err(self.usage_error()) };
-        self.endpoint(from).zip(self.endpoint(to)).ok_or_else(|| self.usage_error())
-    }
-
-    fn endpoint(&self, word: &CommandToken) -> Option<Endpoint> {
-        self.find_leader(word).map(Endpoint::Server).or_else(|| word.text.parse().ok())
+        parse_endpoint(from).zip(parse_endpoint(to)).ok_or_else(|| self.usage_error())
     }
 
     /// Returns the server that the first argument names, and a parser for the others.
-    fn split_server(&self) -> Result<(ServerId, Self), LocalizedText> {
-        match self.words {
-            [server, words @ ..] if self.names_server(server) => {
+    fn split_server(&self) -> Result<(ServerRef, Self), LocalizedText> {
+        match skip_article(self.words) {
+            [server, words @ ..] if names_server(server) => {
                 Ok((self.server(server)?, CommandParser { words, line: &self.line[server.end..], ..*self }))
             }
             _ => Err(self.usage_error()),
         }
     }
 
-    /// Returns the server that the first argument names, and the command after it.
-    fn split_route(&self, dialect: Dialect) -> Result<(ServerId, ConsoleCommand), LocalizedText> {
+    /// Returns the server that the first argument names, and the line after it.
+    fn split_route(&self) -> Result<(ServerRef, &str), LocalizedText> {
         let (server, rest) = self.split_server()?;
-        // The write field has always replicated a line such as “client leader changed” as text.
-        if rest.words.is_empty() || self.dialect.takes_text() && self.words[0].is_leader() {
-            return Err(self.usage_error());
-        }
-        match (read_command(rest.line, dialect)?, self.leader) {
-            (command, Some(leader)) => Ok((server, command.on_leader(leader)?.into())),
-            (command, None) => Ok((server, command.into())),
-        }
+        if rest.words.is_empty() { Err(self.usage_error()) } else { Ok((server, rest.line.trim())) }
     }
 
     /// Parses `x 5`, `x=5` or `x = 5`.
@@ -113,13 +101,12 @@ impl CommandParser<'_> {
         if next.is_some_and(|help| ["at", "client"].contains(&help.name)) {
             return Err(self.usage_error());
         }
-        match self.split_route(Dialect::Console)? {
-            (server, ConsoleCommand::Ask(op, _, mode)) => {
-                Ok(ConsoleCommand::Ask(op, Some(server), mode).into())
+        let (server, line) = self.split_route()?;
+        match read_command(line, Place::Console)? {
+            Command::Ask(request) if request.from.is_none() => {
+                Ok(Command::Ask(ClientRequest { to: Some(server), ..request }))
             }
-            (server, ConsoleCommand::Change(change)) if !self.dialect.is_frozen() => {
-                Ok(Command::ChangeAt(server, change))
-            }
+            Command::Change(change, _) => Ok(Command::Change(change, Some(server))),
             _ => Err(self.usage_error()),
         }
     }
@@ -128,13 +115,18 @@ impl CommandParser<'_> {
         // A further `client` would recurse in the same way.
         if let [_, next, server, ..] = self.words
             && nearest(&next.text, ["client"].into_iter()).is_some()
-            && looks_like_server(server)
+            && names_server(server)
         {
             return Err(self.usage_error());
         }
-        match self.split_route(Dialect::Request)? {
-            (server, ConsoleCommand::Ask(op, to, mode)) => Ok(submit_at(server, op, to, mode)),
-            _ => Err(not_a_request(&self.line[self.words[0].end..])),
+        let (server, line) = self.split_route()?;
+        let command = read_command(line, Place::Console)
+            .or_else(|why| if is_text(line) { read_text(line) } else { Err(why) });
+        match command? {
+            Command::Ask(request) if request.from.is_none() => {
+                Ok(Command::Ask(ClientRequest { from: Some(server), ..request }))
+            }
+            _ => Err(not_a_request(line)),
         }
     }
 
@@ -146,11 +138,13 @@ impl CommandParser<'_> {
             ("read-memory", [key]) => (Op::get(&key.text), Some(ReadMode::Local)),
             _ => return Err(self.usage_of_text()),
         };
-        Ok(submit_at(server, op, None, mode))
+        Ok(Command::Ask(ClientRequest { op, from: Some(server), to: None, mode }))
     }
 }
 
-/// Returns the command that sends a request from the client at this server.
-fn submit_at(server: ServerId, op: Op, to: Option<ServerId>, mode: Option<ReadMode>) -> Command {
-    Command::LocalRequest(Box::new(Action::Submit { op, to, mode, client: Some(ClientId::local_to(server)) }))
+fn parse_endpoint(word: &CommandToken) -> Option<EndpointRef> {
+    if word.is_leader() {
+        return Some(EndpointRef::Server(ServerRef::Leader));
+    }
+    word.text.parse::<Endpoint>().ok().map(EndpointRef::from)
 }

@@ -12,17 +12,16 @@ use crate::story::Aim;
 /// The most requests to one follower.
 const REQUESTS_MAX: usize = 2000;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Replication {
-    pub(crate) leader: ServerId,
+pub(super) struct Replication {
+    pub(super) leader: ServerId,
     /// `None` names all members.
-    pub(crate) followers: Option<ServerSet>,
+    pub(super) followers: Option<ServerSet>,
     /// `None` is the leader's last entry.
-    pub(crate) up_to: Option<Index>,
+    pub(super) up_to: Option<Index>,
     /// Whether each follower's last reply is left waiting. A repair needs the earlier ones.
-    pub(crate) is_unanswered: bool,
+    pub(super) is_unanswered: bool,
     /// Whether the answers to clients are lost.
-    pub(crate) is_unconfirmed: bool,
+    pub(super) is_unconfirmed: bool,
 }
 
 /// What a follower's reply says.

@@ -12,7 +12,7 @@ use crate::sim::{
 const CLIENT_MESSAGES_MAX: usize = 200;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum MessageKind {
+pub enum MessageKind {
     /// RequestVote or PreVote.
     Vote,
     /// AppendEntries or InstallSnapshot.

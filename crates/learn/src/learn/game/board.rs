@@ -3,7 +3,7 @@
 use super::cards::{Card, Hand};
 use super::moves::{GameMove, SERVERS};
 use super::position::{BankServer, BankState, Payment};
-use crate::console::rounds::{Replication, Round};
+use crate::console::rounds::Round;
 use crate::kv::Op;
 use crate::raft::{Index, Node, ServerId};
 use crate::sim::{Action, Setup};
@@ -199,14 +199,13 @@ impl Board {
     }
 
     fn copy(&mut self, leader: ServerId, follower: ServerId) -> MoveOutcome {
-        let followers = Some([follower].into_iter().collect());
-        self.play_round(&Round::Replicate(Replication {
-            leader,
-            followers,
+        self.play_round(&Round::Replicate {
+            leader: leader.into(),
+            followers: Some(vec![follower.into()]),
             up_to: None,
             is_unanswered: false,
             is_unconfirmed: false,
-        }));
+        });
         if !self.node(leader).is_leader() {
             MoveOutcome::Deposed
         } else if self.read_log(follower).starts_with(&self.read_log(leader)) {
@@ -217,7 +216,7 @@ impl Board {
     }
 
     fn elect(&mut self, candidate: ServerId, voter: ServerId) -> MoveOutcome {
-        self.play_round(&Round::Elect { candidate, voters: Some([voter].into_iter().collect()) });
+        self.play_round(&Round::Elect { candidate: candidate.into(), voters: Some(vec![voter.into()]) });
         // The round tries again if only the term is in the way, so a refusal is about the log.
         let ends_older = self.node(candidate).log().last_term() < self.node(voter).log().last_term();
         if self.node(candidate).is_leader() {

@@ -3,14 +3,12 @@
 use super::corrections::restore_released_version;
 use super::format::LessonFormat;
 use super::line_roles::StepPart;
-use super::tools_for_actions::tools_for_command;
 use super::{
-    AnswerKind, ExperimentLessonStep, HIDDEN, Lesson, LessonError, MajoritiesBlock, NUMBER_MAX, Paragraph,
-    ScriptCommand,
+    AnswerKind, ExperimentLessonStep, HIDDEN, Lesson, LessonCommand, LessonError, MajoritiesBlock,
+    NUMBER_MAX, Paragraph,
 };
 use crate::check::goal::{Goal, NumericGoalExpr};
-use crate::console::command::Command;
-use crate::console::{ConsoleShell, Dialect};
+use crate::console::{Command, ConsoleShell};
 use crate::i18n::{LocalizedText, say};
 use crate::learn::markdown::Block;
 use crate::raft::{Index, ServerId, ServerSet, Term};
@@ -134,7 +132,7 @@ pub struct LessonButtonOrSlider {
     pub plays: bool,
     /// Its commands, with `{}` for a slider's value.
     commands: Vec<String>,
-    dialect: Dialect,
+    format: LessonFormat,
     /// Whether the lesson has sites, whose links have to follow the commands.
     pub(super) updates_links: bool,
 }
@@ -233,7 +231,7 @@ pub(super) fn version(
         let start =
             start.map(line).take_while(|line| super::markdown_line_parser::fence_name(line).is_none());
         start.filter(|line| !line.is_empty()).for_each(&mut add);
-        then.iter().flat_map(|script| &script.moves).for_each(|(number, _)| add(line(*number)));
+        then.iter().flat_map(|script| &script.moves).for_each(|one| add(line(one.line)));
         for choice in question.iter().flat_map(|question| &question.choices) {
             match &choice.right {
                 _ if !with_key => add("choice"),
@@ -261,7 +259,7 @@ impl LessonButtonOrSlider {
     pub(super) fn parse(
         text: &str,
         is_slider: bool,
-        dialect: Dialect,
+        format: LessonFormat,
     ) -> Result<LessonButtonOrSlider, LocalizedText> {
         let usage = || {
             let usage = match is_slider {
@@ -279,21 +277,19 @@ impl LessonButtonOrSlider {
             false => (commands.into(), None),
         };
 
-        let mut commands: Vec<String> = commands.split(';').map(|command| command.trim().into()).collect();
+        let mut commands: Vec<String> =
+            format.split_commands(&commands).iter().map(|command| command.trim().into()).collect();
         let plays = commands.pop_if(|last| last == "play").is_some();
         let control = LessonButtonOrSlider {
             label: label.trim().into(),
             range,
             plays,
             commands,
-            dialect,
+            format,
             updates_links: false,
         };
 
-        let takes_time = |one: &ScriptCommand| {
-            matches!(one, ScriptCommand::Wait(_) | ScriptCommand::Events(_) | ScriptCommand::Until(_))
-        };
-        if control.moves(control.first_value())?.iter().any(takes_time) {
+        if control.moves(control.first_value())?.iter().any(|one| one.command.is_wait()) {
             return Err(say!("lesson-control-waits"));
         }
         if control.label.is_empty() { Err(usage()) } else { Ok(control) }
@@ -313,8 +309,9 @@ impl LessonButtonOrSlider {
         })
     }
 
-    fn moves(&self, value: u32) -> Result<Vec<ScriptCommand>, LocalizedText> {
-        self.fill_commands(value).map(|command| ScriptCommand::parse_in(&command, self.dialect)).collect()
+    fn moves(&self, value: u32) -> Result<Vec<LessonCommand>, LocalizedText> {
+        // Errors are reported at the control's line, so the commands need none.
+        self.fill_commands(value).map(|command| LessonCommand::parse(0, &command, self.format)).collect()
     }
 
     /// Returns the servers that the control's commands name.
@@ -323,24 +320,24 @@ impl LessonButtonOrSlider {
         words.filter(|word| word.starts_with('S')).filter_map(|word| word.parse().ok())
     }
 
-    /// Returns the tools that correspond to the control's commands.
-    pub(super) fn tools(&self) -> Vec<String> {
-        let moves = self.moves(self.first_value()).unwrap_or_default();
-        moves.iter().flat_map(|one| tools_for_command(one.keyword())).map(String::from).collect()
+    /// Returns the commands, with the slider at its initial value.
+    pub(super) fn list_commands(&self) -> impl Iterator<Item = Command> + use<> {
+        self.moves(self.first_value()).unwrap_or_default().into_iter().map(|one| one.command)
     }
 
     /// Whether the control sends a request from the client at a server.
     #[must_use]
     pub fn uses_local_client(&self) -> bool {
-        self.tools().iter().any(|tool| tools_for_command("client").any(|local| local == tool))
+        self.list_commands().any(|command| matches!(command, Command::Ask(request) if request.from.is_some()))
     }
 
     /// Whether a command may act on a message in flight.
     pub(super) fn picks_messages(&self) -> bool {
-        self.moves(self.first_value()).unwrap_or_default().iter().any(|one| {
-            matches!(one, ScriptCommand::Message(..) | ScriptCommand::Exchange(..) | ScriptCommand::Saved(_))
-                || one.keyword().eq_ignore_ascii_case("duplicate")
-                || matches!(one.typed(), Some(Command::Round(_) | Command::OnLeader(_)))
+        self.list_commands().any(|command| {
+            matches!(
+                command,
+                Command::Message(..) | Command::Exchange(..) | Command::Round(_) | Command::Saved(_)
+            )
         })
     }
 

@@ -3,8 +3,10 @@
 //! **A format keeps its meaning**, since students' work is graded against it. What a release refused may begin to
 //! work in all formats. Anything else needs a new one.
 
+use super::earlier_commands::read_lesson_line;
 use super::markdown_line_parser::{HEAD_2, split_keyword};
-use crate::console::{self, Dialect};
+use crate::console::{self, Command, Place};
+use crate::i18n::LocalizedText;
 
 /// The number in a lesson's line `format:`. Without that line it is 1.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -61,10 +63,27 @@ impl LessonFormat {
         self >= LessonFormat::Three
     }
 
-    /// Returns how commands are read. Since format 3, a comment may follow one, and `propose S1 x = 5` writes the
-    /// key `x` instead of one that ends in a space.
-    pub(super) fn dialect(self) -> Dialect {
-        if self >= LessonFormat::Three { Dialect::Lesson } else { Dialect::OldLesson }
+    /// Parses a command. Since format 3, it means what it means in a script.
+    pub(super) fn read_command(self, line: &str) -> Result<Command, LocalizedText> {
+        if self >= LessonFormat::Three {
+            console::parse_in(line, Place::Script)
+        } else {
+            read_lesson_line(line)
+        }
+    }
+
+    /// Returns the commands of a button, which have semicolons between them.
+    pub(super) fn split_commands(self, text: &str) -> Vec<&str> {
+        if self >= LessonFormat::Three {
+            console::split_at_semicolons(console::before_comment(text))
+        } else {
+            text.split(';').collect()
+        }
+    }
+
+    /// Returns a block's command as it is to be parsed. Before format 3, even a key lost its capital.
+    pub(super) fn normalise_command(self, line: &str) -> String {
+        if self >= LessonFormat::Three { line.into() } else { uncapitalise_command(line) }
     }
 
     /// Whether `inserted:` may give a step a number that is not its place on the screen.
@@ -78,9 +97,10 @@ impl LessonFormat {
         self >= LessonFormat::Three
     }
 
-    /// Returns a line of a block without its comment.
+    /// Returns a line of a block without its comment. Before format 3, a comment needs a line of its own.
     pub(super) fn strip_comment(self, line: &str) -> &str {
-        &line[..console::strip_comment(&uncapitalise_command(line), self.dialect()).len()]
+        let command = console::before_comment(line);
+        if self >= LessonFormat::Three || command.is_empty() { command } else { line }
     }
 
     /// Returns what the format adds to a lesson's version. Formats 1 and 2 add nothing.

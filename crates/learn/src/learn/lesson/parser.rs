@@ -471,6 +471,7 @@ impl LessonStep {
             prose: Vec::new(),
             opening: None,
             tools: None,
+            button_commands: Vec::new(),
             searchable: false,
             missing: Vec::new(),
             question: None,

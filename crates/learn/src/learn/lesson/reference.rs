@@ -83,7 +83,6 @@ pub fn tools() -> Vec<ReferenceRow> {
 
 #[cfg(test)]
 mod tests {
-    use super::super::script::ScriptCommand;
     use super::super::tools_for_actions::tools_for_command;
     use super::*;
 
@@ -91,8 +90,10 @@ mod tests {
     fn each_tool_has_a_command_of_its_name() {
         for (&(tool, _), ReferenceRow { name, examples, .. }) in TOOLS.iter().zip(tools()) {
             assert_eq!(find_tools(name), [tool]);
-            assert_eq!(ScriptCommand::parse(examples[0]).unwrap().keyword(), name);
-            assert!(tools_for_command(name).any(|it| it == tool), "{name}");
+            assert!(
+                tools_for_command(&crate::console::parse(examples[0]).unwrap()).contains(&tool),
+                "{name}"
+            );
             assert_eq!(CommandHelp::of(tool).map(|help| help.name), Some(name));
         }
     }

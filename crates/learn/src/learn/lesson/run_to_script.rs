@@ -1,11 +1,11 @@
 //! Converts a recorded run into the commands of a lesson.
 
-use super::script::ScriptCommand;
-use crate::console::{ConsoleShell, WAIT_US_MAX, changed_options, format_time};
+use super::format::LessonFormat;
+use super::script::LessonCommand;
+use crate::console::{ClientRequest, ConsoleShell, ServerRef, WAIT_US_MAX, changed_options, format_time};
 use crate::kv::Op;
 use crate::raft::{ConfigChange, ServerSet, Timer};
-use crate::sim::options::EnumOption;
-use crate::sim::{Action, Endpoint, PacketContent, PacketName, Setup};
+use crate::sim::{Action, ClientId, Endpoint, PacketContent, PacketName, Setup};
 use crate::timeline::{Recording, ReplayCursor, Run, RunTimestamp, StartState};
 
 /// Returns the lines of a `start` block for a setup and an initial state.
@@ -94,7 +94,7 @@ pub(crate) fn apply_as_line(run: &mut Run, action: &Action, further: Vec<String>
     let saved = serde_json::to_string(action).ok();
     for line in readable_command(action).into_iter().chain(further).chain(saved) {
         let mut tried = run.clone();
-        let done = ScriptCommand::parse(&line)
+        let done = LessonCommand::parse(1, &line, LessonFormat::Three)
             .is_ok_and(|one| one.perform(&mut tried, &mut ConsoleShell::new()).is_ok());
         if done && is_same(&tried, run.actions().len()) {
             *run = tried;
@@ -137,35 +137,10 @@ fn readable_command(action: &Action) -> Option<String> {
         Action::Change { change: ConfigChange::Leave, at: None } => "leave".into(),
         Action::Transfer { to, at: None } => format!("transfer {to}"),
         Action::Propose { server, op: Op::Put { key, value } } => format!("propose {server} {key}={value}"),
-        Action::Submit { op, to, mode: None, client: None } => {
-            let at = to.map(|server| format!("at {server} ")).unwrap_or_default();
-            format!("{at}{}", format_request(op)?)
-        }
-        Action::Submit { op, to: None, mode, client: Some(client) } => {
-            let flag = match (op, mode) {
-                (_, None) => String::new(),
-                (Op::Get { .. }, Some(mode)) => format!(" --mode {}", mode.name()),
-                _ => return None,
-            };
-            format!("client {} {}{flag}", client.local_server()?, format_request(op)?)
+        Action::Submit { op, to, mode, client } => {
+            let from = client.and_then(ClientId::local_server).map(ServerRef::Id);
+            ClientRequest { op: op.clone(), from, to: to.map(ServerRef::Id), mode: *mode }.to_string()
         }
         _ => return None,
     })
-}
-
-/// Formats a client's request in console syntax.
-fn format_request(op: &Op) -> Option<String> {
-    Some(match op {
-        Op::Put { key, value } => format!("put {} {}", quoted(key), quoted(value)),
-        Op::Get { key } => format!("get {}", quoted(key)),
-        Op::Delete { key } => format!("delete {}", quoted(key)),
-        Op::Append { key, value } => format!("append {} {}", quoted(key), quoted(value)),
-        Op::Increment { key } => format!("increment {}", quoted(key)),
-        _ => return None,
-    })
-}
-
-fn quoted(word: &str) -> String {
-    let is_plain = !word.is_empty() && word.chars().all(|letter| letter.is_alphanumeric() || letter == '_');
-    if is_plain { word.into() } else { format!("\"{}\"", word.replace('\\', "\\\\").replace('"', "\\\"")) }
 }

@@ -7,9 +7,7 @@ mod player;
 mod staged;
 
 use super::LessonError;
-use crate::console::command::{Command, ScriptOnly};
-use crate::console::manual_commands::ManualCommand;
-use crate::console::{self, CommandHelp, ConsoleCommand, Dialect};
+use crate::console::{self, Command, CommandHelp, Place};
 use crate::i18n::{LocalizedText, say};
 use crate::sim::{Setup, notation};
 use crate::timeline::{Run, StartState};
@@ -90,7 +88,9 @@ pub fn has_commands(text: &str) -> bool {
 pub(crate) fn read_lines(text: &str) -> Vec<Line<'_>> {
     let lines = (1..).zip(text.trim_start_matches('\u{feff}').lines().map(str::trim));
     let lines = lines.filter(|(_, text)| !text.is_empty() && !text.starts_with('#'));
-    lines.map(|(number, text)| Line { number, text, command: console::read(text, Dialect::Script) }).collect()
+    lines
+        .map(|(number, text)| Line { number, text, command: console::parse_in(text, Place::Script) })
+        .collect()
 }
 
 /// Plays a script as it would play if a round followed.
@@ -100,8 +100,7 @@ pub(crate) fn play_staged(text: &str, setup: &Setup) -> Result<Scenario, LessonE
 
 fn play_lines(lines: &[Line], setup: &Setup, is_staged: bool) -> Result<Scenario, LessonError> {
     let (head, body) = lines.split_at(lines.iter().take_while(|line| describes_cluster(line)).count());
-    let begins_running =
-        body.first().is_some_and(|it| it.command == Ok(Command::Manual(ManualCommand::Mode(false))));
+    let begins_running = body.first().is_some_and(|it| it.command == Ok(Command::Manual(false)));
     let mut player = Player::new(start(head, setup)?, is_staged, begins_running);
 
     for Line { number, text, command } in &body[usize::from(begins_running)..] {
@@ -115,15 +114,11 @@ fn play_lines(lines: &[Line], setup: &Setup, is_staged: bool) -> Result<Scenario
 }
 
 pub(crate) fn describes_cluster(line: &Line) -> bool {
-    matches!(
-        line.command,
-        Ok(Command::Script(ScriptOnly::Servers(_) | ScriptOnly::Seed(_))
-            | Command::Console(ConsoleCommand::Open(_)))
-    )
+    matches!(line.command, Ok(Command::Servers(_) | Command::Seed(_) | Command::Open(_)))
 }
 
 pub(crate) fn stops_time(line: &Line) -> bool {
-    matches!(line.command.as_ref().map(Command::on_any_leader), Ok(Command::Round(round)) if round.stops_time())
+    matches!(&line.command, Ok(Command::Round(round)) if round.stops_time())
 }
 
 /// Starts the run that the first lines describe.
@@ -134,12 +129,12 @@ fn start(head: &[Line], setup: &Setup) -> Result<Run, LessonError> {
     for Line { number, text, command } in head {
         let refuse = |what| Err(LessonError { line: *number, what });
         let servers = match command {
-            Ok(Command::Script(ScriptOnly::Seed(seed))) => {
+            Ok(Command::Seed(seed)) => {
                 setup.seed = *seed;
                 continue;
             }
-            Ok(Command::Script(ScriptOnly::Servers(servers))) => *servers,
-            Ok(Command::Console(ConsoleCommand::Open(state))) if start == StartState::Empty => {
+            Ok(Command::Servers(servers)) => *servers,
+            Ok(Command::Open(state)) if start == StartState::Empty => {
                 start = StartState::State(notation::with_votes(state));
                 notation::parse(state).map_or(setup.servers, |states| states.len() as u8)
             }

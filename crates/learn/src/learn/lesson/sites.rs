@@ -3,7 +3,7 @@
 
 use super::Lesson;
 use super::display_settings::LessonPresentation;
-use super::script::{LessonScript, SITES_COMMAND, ScriptCommand};
+use crate::console::Command;
 
 impl Lesson {
     /// Whether a block of the lesson has the command `sites`.
@@ -13,7 +13,7 @@ impl Lesson {
             let start = step.opening.iter().map(|block| &block.script);
             start.chain(step.question.iter().flat_map(|question| &question.then)).chain(&step.solutions)
         });
-        scripts.flat_map(|script| &script.moves).any(|(_, command)| command.is_sites())
+        scripts.flat_map(|script| &script.moves).any(|one| matches!(one.command, Command::Sites(_)))
     }
 }
 
@@ -24,23 +24,15 @@ pub(super) fn update_links_throughout(lesson: &mut Lesson, presentation: &mut Le
     }
 
     for step in &mut lesson.steps {
-        if let Some(block) = &mut step.opening
-            && presentation.format.updates_links()
-        {
-            update_links_in(&mut block.script);
+        if let Some(block) = &mut step.opening {
+            block.script.updates_links = presentation.format.updates_links();
         }
         let then = step.question.iter_mut().flat_map(|question| &mut question.then);
         for script in then.chain(&mut step.solutions).chain(&mut step.wrong_ways) {
-            if !script.moves.is_empty() {
-                update_links_in(script);
-            }
+            script.updates_links = true;
         }
     }
     for control in presentation.steps.iter_mut().flat_map(|step| &mut step.controls) {
         control.updates_links = true;
     }
-}
-
-fn update_links_in(script: &mut LessonScript) {
-    script.moves.insert(0, (script.line, ScriptCommand::Typed(SITES_COMMAND.into())));
 }

@@ -1,12 +1,17 @@
 //! The tools that a step can offer, and the script commands and actions that correspond to each.
 
-use crate::console::CommandHelp;
+use crate::console::rounds::Round;
+use crate::console::{
+    Command, CommandHelp, InFlightMessageAction, MembershipChange, RequestedServerRole, SiteCommand,
+};
 use crate::kv::Op;
 use crate::raft::ConfigChange;
 use crate::sim::Action;
+use crate::sim::sites::SiteOperation;
+use std::mem::discriminant;
 
-/// Each tool, by the name of its page command, with the equivalent script commands. A test checks the names
-/// against the page's table.
+/// Each tool, by the name of its page command, with the commands whose names offer it too. A test checks the
+/// names against the page's table.
 pub const TOOLS: &[(&str, &[&str])] = &[
     ("ask", &["set", "put", "get", "read", "delete", "append", "cas", "increment"]),
     ("ask-server", &["at", "submit"]),
@@ -23,11 +28,11 @@ pub const TOOLS: &[(&str, &[&str])] = &[
     ("snapshot", &["snapshot"]),
     ("wipe", &["wipe"]),
     ("tear", &["tear"]),
-    ("deliver", &["deliver", "exchange", "elect", "replicate"]),
-    ("drop", &["drop", "elect", "replicate"]),
+    ("deliver", &["deliver", "exchange", "elect", "replicate", "retry"]),
+    ("drop", &["drop", "elect", "replicate", "retry"]),
     ("hold", &["hold"]),
     ("release", &["release"]),
-    ("duplicate", &[]),
+    ("duplicate", &["retry"]),
     ("send", &["send", "replicate"]),
     ("send-heartbeat", &["send"]),
     ("cut-way", &["cut"]),
@@ -109,18 +114,84 @@ pub(super) fn tool_names() -> Vec<&'static str> {
 pub(super) fn find_tools(word: &str) -> Vec<&'static str> {
     match TOOLS.iter().find(|(tool, _)| tool.eq_ignore_ascii_case(word)) {
         Some((tool, _)) => vec![tool],
-        None => CommandHelp::of(word).into_iter().flat_map(|help| tools_for_command(help.name)).collect(),
+        None => CommandHelp::of(word).into_iter().flat_map(|help| tools_for_name(help.name)).collect(),
     }
 }
 
-/// Returns the tools that correspond to a script command. Commands such as `wait` need none.
-pub(super) fn tools_for_command(command: &str) -> impl Iterator<Item = &'static str> {
+fn tools_for_name(command: &str) -> impl Iterator<Item = &'static str> {
     TOOLS
         .iter()
         .filter(move |(tool, commands)| {
             commands.contains(&command) || [*tool, tool_name(tool)].contains(&command)
         })
         .map(|(act, _)| *act)
+}
+
+/// Returns the tools with which a learner does what a command does. There are none for settings and for waiting.
+pub(super) fn tools_for_command(command: &Command) -> &'static [&'static str] {
+    match command {
+        Command::Ask(request) if request.from.is_some() => &["write-here", "read-here", "read-memory"],
+        Command::Ask(_) => &["ask", "ask-server"],
+        Command::Propose(..) => &["propose"],
+        Command::Kill(_) | Command::Sites(SiteCommand::Operate(SiteOperation::Crash, _)) => &["crash"],
+        Command::Restart(_) | Command::Sites(SiteCommand::Operate(SiteOperation::Restart, _)) => &["restart"],
+        Command::Pause(_) => &["pause-server"],
+        Command::Resume(_) => &["resume-server"],
+        Command::Timeout(_) | Command::Heartbeat(_) => &["fire"],
+        Command::State(_, RequestedServerRole::Follower) => &["step-down"],
+        Command::State(..) => &["step-down", "fire"],
+        Command::Snapshot(_) => &["snapshot"],
+        Command::Tear(_) => &["tear"],
+        Command::Wipe(_) => &["wipe"],
+        Command::Partition(_) => &["partition"],
+        Command::Sites(SiteCommand::Operate(SiteOperation::CutOff, _)) => &["partition", "cut-way"],
+        Command::Cut(..) => &["cut-way"],
+        Command::Mend(..) => &["mend-way"],
+        Command::Heal => &["heal"],
+        Command::Manual(_) => &["manual"],
+        Command::Send(..) => &["send", "send-heartbeat"],
+        Command::Message(InFlightMessageAction::Deliver, ..)
+        | Command::Exchange(..)
+        | Command::Round(Round::Deliver { .. }) => &["deliver"],
+        Command::Message(InFlightMessageAction::Drop, ..) | Command::Round(Round::DropAll) => &["drop"],
+        Command::Message(InFlightMessageAction::Hold, ..) => &["hold"],
+        Command::Message(InFlightMessageAction::Release, ..) => &["release"],
+        Command::Message(InFlightMessageAction::Duplicate, ..) => &["duplicate"],
+        Command::Round(Round::Elect { .. }) => &["fire", "deliver", "drop"],
+        Command::Round(Round::Replicate { .. }) => &["deliver", "drop", "send"],
+        Command::Round(Round::Retry(_)) => &["deliver", "drop", "duplicate"],
+        Command::Change(MembershipChange::Remove(_), _) => &["remove"],
+        Command::Change(MembershipChange::Leave, _) => &["leave-joint"],
+        Command::Change(MembershipChange::Add(_), _) => &["add"],
+        Command::Transfer(_) => &["make-leader"],
+        _ => &[],
+    }
+}
+
+/// Whether a button with this command may perform an action of this kind.
+pub(super) fn may_perform(command: &Command, action: &Action) -> bool {
+    match (command, action) {
+        (Command::Round(round), Action::Manual { on: true }) => round.stops_time(),
+        (Command::Round(Round::Replicate { up_to, .. }), Action::SetOptions { .. }) => up_to.is_some(),
+        (Command::Round(Round::Elect { .. }), Action::StepDown { .. })
+        | (Command::Round(Round::Replicate { .. }), Action::Fire { .. } | Action::Mislead { .. })
+        | (
+            Command::Change(MembershipChange::Learner(_) | MembershipChange::Joint { .. }, _),
+            Action::Change { .. } | Action::Boot { .. },
+        )
+        | (Command::Boot(_), Action::Boot { .. })
+        | (Command::Option(_), Action::SetOptions { .. } | Action::SetLink { .. })
+        | (Command::Latency { .. } | Command::Sites(SiteCommand::Arrange { .. }), Action::SetLink { .. })
+        | (Command::Links(_), Action::LinkPreset { .. })
+        | (Command::Rule(..), Action::SetRules { .. })
+        | (Command::Clock(..), Action::SetClock { .. })
+        | (Command::Disk(..), Action::SetDisk { .. } | Action::StallDisk { .. })
+        | (Command::Schedule(..), Action::Schedule { .. })
+        | (Command::Calm, Action::Calm)
+        | (Command::Workload(_), Action::Workload(_)) => true,
+        (Command::Saved(saved), _) => discriminant(&**saved) == discriminant(action),
+        _ => tools_for_command(command).iter().any(|tool| tools_for_action(action).contains(tool)),
+    }
 }
 
 /// Returns the tools that can produce an action. There are none for settings, and for faults that no step can

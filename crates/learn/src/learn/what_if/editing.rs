@@ -1,7 +1,6 @@
 //! Changes the text of a script.
 
-use crate::console::command::{Command, ConsoleCommand, ScriptOnly};
-use crate::console::manual_commands::ManualCommand;
+use crate::console::{ClientRequest, Command};
 use crate::learn::lesson::scenario::{Line, describes_cluster, read_lines, stops_time};
 use crate::sim::notation::ClusterStatePattern;
 
@@ -41,7 +40,7 @@ pub fn has_moves(text: &str) -> bool {
 pub fn has_verbs(text: &str) -> bool {
     let is_move = |line: &Line| {
         !describes_cluster(line)
-            && !matches!(line.command, Err(_) | Ok(Command::Console(ConsoleCommand::Ask(..))))
+            && !matches!(line.command, Err(_) | Ok(Command::Ask(ClientRequest { from: None, .. })))
     };
     read_lines(text).iter().any(is_move)
 }
@@ -62,12 +61,7 @@ pub fn replace(text: &str, at: usize, new: &str) -> String {
 pub fn find_place(text: &str, at: usize) -> usize {
     let is_setup = |line: &&Line| {
         describes_cluster(line)
-            || matches!(
-                line.command,
-                Ok(Command::Manual(ManualCommand::Mode(_))
-                    | Command::Option(_)
-                    | Command::Console(ConsoleCommand::Rule(..)))
-            )
+            || matches!(line.command, Ok(Command::Manual(_) | Command::Option(_) | Command::Rule(..)))
     };
     read_lines(text).iter().take_while(is_setup).last().map_or(at, |last| at.max(last.number))
 }
@@ -104,8 +98,8 @@ pub fn paste(text: &str, at: usize, new: &str) -> String {
 
 /// Whether a line about the cluster says all that an older one did. A state has a number of servers, but not the reverse.
 fn replaces(new: &Line, old: &Line) -> bool {
-    let is_seed = |line: &Line| matches!(line.command, Ok(Command::Script(ScriptOnly::Seed(_))));
-    let is_state = |line: &Line| matches!(line.command, Ok(Command::Console(ConsoleCommand::Open(_))));
+    let is_seed = |line: &Line| matches!(line.command, Ok(Command::Seed(_)));
+    let is_state = |line: &Line| matches!(line.command, Ok(Command::Open(_)));
     is_seed(new) == is_seed(old) && (is_state(new) || !is_state(old))
 }
 
@@ -121,9 +115,9 @@ enum Timing {
 
 fn read_timing(lines: &[Line]) -> Timing {
     match lines.iter().find(|line| !describes_cluster(line)).map(|first| &first.command) {
-        Some(Ok(Command::Manual(ManualCommand::Mode(false)))) => Timing::Running,
+        Some(Ok(Command::Manual(false))) => Timing::Running,
         // Nothing plays after an invalid line.
-        None | Some(Err(_) | Ok(Command::Manual(ManualCommand::Mode(true)))) => Timing::Stopped,
+        None | Some(Err(_) | Ok(Command::Manual(true))) => Timing::Stopped,
         Some(_) if lines.iter().any(stops_time) => Timing::Stopped,
         Some(_) => Timing::Implied,
     }
@@ -147,5 +141,5 @@ fn keep_timing(old: &str, new: String) -> String {
 }
 
 fn is_stop(line: &Line) -> bool {
-    stops_time(line) || line.command == Ok(Command::Manual(ManualCommand::Mode(true)))
+    stops_time(line) || line.command == Ok(Command::Manual(true))
 }

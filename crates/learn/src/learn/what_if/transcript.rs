@@ -1,14 +1,13 @@
 //! Plays a script as far as it goes, and tells what came of each line.
 
 use super::outcome::{LineStatus, ScriptLine, tell_command};
-use crate::console::command::Command;
-use crate::console::{self, Dialect};
+use crate::console::{self, Command, Place};
 use crate::explain::{CaptionText, end_sentence};
 use crate::i18n::{LocalizedText, say};
-use crate::learn::lesson::scenario;
+use crate::learn::lesson::{requote_script, scenario};
 use crate::learn::run_report::Story;
 use crate::sim::Setup;
-use crate::timeline::{Caption, Run};
+use crate::timeline::{Caption, Recording, Run};
 use std::ops::Range;
 
 /// The longest script that the page plays.
@@ -68,7 +67,7 @@ impl Transcript {
                     line.words.push(end_sentence(&failure.what));
                 }
                 Some(_) => line.status = LineStatus::Unplayed,
-                None if matches!(console::read(text, Dialect::Script), Ok(Command::Expect(_))) => {
+                None if matches!(console::parse_in(text, Place::Script), Ok(Command::Expect(_))) => {
                     line.words.push(say!("script-holds").into())
                 }
                 None => tell_command(&played, &story, number, &mut line),
@@ -76,6 +75,14 @@ impl Transcript {
             lines.push(line);
         }
         Ok(Transcript { run: played.run, lines, from })
+    }
+
+    /// Plays the script that was stored with a recording, if it yields exactly that recording. One from release 0.7 or
+    /// earlier may need quotes around some values first.
+    #[must_use]
+    pub fn of_recording(text: &str, recording: &Recording) -> Option<Transcript> {
+        let play = |text: &str| Transcript::play(text).ok().filter(|it| it.run.recording() == *recording);
+        play(text).or_else(|| play(&requote_script(text)))
     }
 
     /// Returns the script.
@@ -193,8 +200,8 @@ fn is_comment(line: &str) -> bool {
     line.is_empty() || line.starts_with('#')
 }
 
-/// Returns the words after a `#`, unless they are part of a value.
+/// Returns the words of a line's comment.
 fn read_comment(line: &str) -> Option<&str> {
-    let comment = &line[console::strip_comment(line, Dialect::Script).len()..];
+    let comment = &line[console::before_comment(line).len()..];
     Some(comment.trim_start().trim_start_matches('#').trim()).filter(|comment| !comment.is_empty())
 }

@@ -1,16 +1,13 @@
 //! Plays a task's solutions with only what its step puts on the screen: its tools, buttons and sliders.
 
 use super::playable_steps::list_playable_steps;
-use crate::console::ConsoleShell;
-use crate::console::command::Command;
+use crate::console::Command;
 use crate::i18n::say;
 use crate::kv::Op;
 use crate::learn::lesson::line_roles::StepPart;
 use crate::learn::lesson::script::is_bounded;
 use crate::learn::lesson::tools_for_actions::tools_for_action;
-use crate::learn::lesson::{
-    Lesson, LessonButtonOrSlider, LessonError, LessonPresentation, LessonScript, ScriptCommand,
-};
+use crate::learn::lesson::{Lesson, LessonButtonOrSlider, LessonError, LessonPresentation, LessonScript};
 use crate::sim::Action;
 use crate::timeline::Run;
 
@@ -48,38 +45,33 @@ fn find_unplayable_line(
     solution.perform(&mut solved).ok()?;
     let all: Vec<Action> = solved.actions().iter().map(|done| done.action.clone()).collect();
 
-    let (mut run, mut shell) = (begun.clone(), ConsoleShell::new());
+    let (mut run, mut shell) = (begun.clone(), solution.open_shell());
     // One button may do what several commands do.
     let mut covered = 0;
-    for (line, command) in &solution.moves {
+    for one in &solution.moves {
         let from = run.actions().len();
         let pressed =
-            controls.iter().filter_map(|control| count_actions(control, &run, command, &all[from..]));
+            controls.iter().filter_map(|control| count_actions(control, &run, &one.text, &all[from..]));
         covered = covered.max(from + pressed.max().unwrap_or(0));
-        command.perform(&mut run, &mut shell).and_then(|()| is_bounded(&run)).ok()?;
+        one.perform(&mut run, &mut shell).and_then(|()| is_bounded(&run)).ok()?;
 
         let own = all.get(covered..run.actions().len()).unwrap_or_default();
         let is_implied = |at: usize| match own[at] {
             // A round tidies up after itself, and links follow new servers and options.
-            Action::Drop { .. } => matches!(command.typed(), Some(Command::Round(_))),
+            Action::Drop { .. } => matches!(one.command, Command::Round(_)),
             Action::SetLink { .. } => at > 0,
             _ => false,
         };
         if (0..own.len()).any(|at| !is_implied(at) && !has_tool(&own[at], tools)) {
-            return Some(*line);
+            return Some(one.line);
         }
     }
     None
 }
 
-/// Returns how many of the `wanted` actions a control performs, if it performs nothing else.
-fn count_actions(
-    control: &LessonButtonOrSlider,
-    run: &Run,
-    command: &ScriptCommand,
-    wanted: &[Action],
-) -> Option<usize> {
-    let text = if let ScriptCommand::Typed(text) = command { text.as_str() } else { "" };
+/// Returns how many of the `wanted` actions a control performs, if it performs nothing else. A slider is tried at each
+/// number in the command's `text`.
+fn count_actions(control: &LessonButtonOrSlider, run: &Run, text: &str, wanted: &[Action]) -> Option<usize> {
     let numbers = text.split(|letter: char| !letter.is_ascii_digit()).filter_map(|word| word.parse().ok());
     let values = numbers.filter(|number| control.range.as_ref().is_some_and(|range| range.contains(number)));
 

@@ -2,14 +2,13 @@
 
 use super::playable_steps::list_playable_steps;
 use crate::check::Property;
-use crate::console::ConsoleShell;
-use crate::console::command::Command;
+use crate::console::Command;
 use crate::i18n::say;
 use crate::learn::lesson::line_roles::StepPart;
 use crate::learn::lesson::script::is_bounded;
 use crate::learn::lesson::{
     ChoiceCorrectnessRule, GoalTracker, Lesson, LessonError, LessonPresentation, LessonScript,
-    LessonStartBlock, LessonStep, ScriptCommand, StepPresentation,
+    LessonStartBlock, LessonStep, StepPresentation,
 };
 use crate::raft::{Index, Term};
 use crate::sim::notation::VotedState;
@@ -102,19 +101,17 @@ fn play_step(
 /// Plays a script, and reports the commands that change nothing. Returns `None` if one fails.
 fn play(script: &LessonScript, run: &mut Run, findings: &mut Vec<LessonError>) -> Option<()> {
     let progress = |run: &Run| (run.actions().len(), run.world().events(), run.world().now_us());
-    let mut shell = ConsoleShell::new();
-    for (line, command) in &script.moves {
+    let mut shell = script.open_shell();
+    for one in &script.moves {
         let before = progress(run);
-        command.perform(run, &mut shell).and_then(|()| is_bounded(run)).ok()?;
+        one.perform(run, &mut shell).and_then(|()| is_bounded(run)).ok()?;
 
-        let waits = matches!(command, ScriptCommand::Wait(_) | ScriptCommand::Events(_));
+        let waits = matches!(one.command, Command::Wait(_) | Command::Events(_));
         // An `until` that holds already still checks its goal, as `expect` does.
-        let is_check =
-            matches!(command, ScriptCommand::Until(_)) || matches!(command.typed(), Some(Command::Expect(_)));
-        let may_be_idle = is_check || command.is_sites();
+        let may_be_idle = matches!(one.command, Command::Until(_) | Command::Expect(_) | Command::Sites(_));
         if progress(run) == before && !may_be_idle {
             let manual = waits && run.world().is_manual();
-            findings.push(LessonError { line: *line, what: say!("lesson-idle-command", manual) });
+            findings.push(LessonError { line: one.line, what: say!("lesson-idle-command", manual) });
         }
     }
     Some(())

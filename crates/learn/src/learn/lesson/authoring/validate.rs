@@ -6,7 +6,7 @@ use crate::i18n::{all, say};
 use crate::learn::lesson::experiment_cache::ExperimentResultsCache;
 use crate::learn::lesson::line_roles::StepPart;
 use crate::learn::lesson::markdown_line_parser::suspect_directive;
-use crate::learn::lesson::script::LessonScript;
+use crate::learn::lesson::script::{LessonCommand, LessonScript};
 use crate::learn::lesson::tools_for_actions::{tool_name, tools_for_command};
 use crate::learn::lesson::{
     AnswerChoice, AnswerKind, ChoiceCorrectnessRule, GoalTracker, InlineSpan, Lesson, LessonError,
@@ -282,14 +282,13 @@ fn validate_rule(step: &LessonStep, run: &Run, from: u64) -> Option<LessonError>
 /// Checks that a solution uses only tools that the step offers.
 fn validate_tools(step: &LessonStep, solution: &LessonScript, errors: &mut Vec<LessonError>) {
     let Some(tools) = &step.tools else { return };
-    for (line, one) in &solution.moves {
-        let acts: Vec<&str> = tools_for_command(one.keyword()).collect();
-        if !acts.is_empty() && !acts.iter().any(|act| tools.iter().any(|tool| tool == act)) {
-            let what = say!(
-                "lesson-tool-missing",
-                command = one.keyword(),
-                tools = all(acts.into_iter().map(tool_name))
-            );
+    let of_buttons = Vec::from_iter(step.button_commands.iter().flat_map(tools_for_command));
+    let is_offered = |tool: &&str| of_buttons.contains(&tool) || tools.iter().any(|it| it == tool);
+    for LessonCommand { line, text, command } in &solution.moves {
+        let needed = tools_for_command(command);
+        if !needed.is_empty() && !needed.iter().any(is_offered) {
+            let tools = all(needed.iter().copied().map(tool_name));
+            let what = say!("lesson-tool-missing", command = text.as_str(), tools);
             errors.push(LessonError { line: *line, what });
         }
     }

@@ -5,7 +5,6 @@ use crate::check::Property;
 use crate::i18n::{LocalizedText, all, say};
 use crate::learn::lesson::{
     FewestMoves, InlineSpan, LabelledGoal, Lesson, LessonScript, LessonStartBlock, LessonStep, Paragraph,
-    ScriptCommand,
 };
 use crate::raft::Rule;
 use crate::sim::Action;
@@ -31,12 +30,11 @@ pub fn experiment(
 ) -> Lesson {
     let by_hand =
         matches!(recording.actions.first().map(|first| &first.action), Some(Action::Manual { on: true }));
-    let moves = by_hand.then_some((1, ScriptCommand::Manual(true))).into_iter().collect();
     let opening = LessonStartBlock {
         line: 1,
         setup: recording.setup.clone(),
         start: recording.start.clone(),
-        script: LessonScript { line: 1, moves },
+        script: if by_hand { LessonScript::stopping_time() } else { LessonScript::new(1, Vec::new()) },
     };
 
     let (name, mut prose) = if target_failure(rules).is_some() {

@@ -10,7 +10,7 @@ use crate::explain::{EventDescriptionContext, sentence};
 use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::kv::Op;
 use crate::learn::lesson::script::LessonScript;
-use crate::learn::lesson::{InlineSpan, Lesson, LessonStartBlock, LessonStep, ScriptCommand};
+use crate::learn::lesson::{InlineSpan, Lesson, LessonStartBlock, LessonStep};
 use crate::raft::{Rule, Rules, ServerId, Timer};
 use crate::sim::{Action, Endpoint, EventKind, PacketContent, Setup, within};
 use crate::timeline::{Run, StartState};
@@ -135,7 +135,7 @@ fn try_generate(state: String, dice: &mut PuzzleRng) -> Option<OrderingPuzzle> {
 
 fn lesson(state: String) -> Lesson {
     let prose = [say!("sort-about"), say!("sort-task")].map(|text| vec![InlineSpan::Plain(text.into())]);
-    let script = LessonScript { line: 1, moves: vec![(1, ScriptCommand::Manual(true))] };
+    let script = LessonScript::stopping_time();
     let opening =
         LessonStartBlock { line: 1, setup: Setup::new(SERVERS, 1), start: StartState::State(state), script };
     let step = LessonStep { prose: prose.into(), opening: Some(opening), ..LessonStep::begin(1) };

@@ -2,14 +2,13 @@
 
 use crate::check::goal::can_win;
 use crate::collections;
-use crate::console::ConsoleShell;
 use crate::explain::{EventDescriptionContext, sentence};
 use crate::explore::{self, FuzzFeatureSet, SearchStepGranularity};
 use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::learn::lesson::script::act;
-use crate::learn::lesson::{InlineSpan, Lesson, ScriptCommand, parse};
+use crate::learn::lesson::{InlineSpan, Lesson, LessonScript, parse};
 use crate::raft::{Index, RoleName, Rules, ServerId, Term, Timer};
-use crate::sim::{Action, Endpoint, Server, Setup, SimOptions, notation};
+use crate::sim::{Action, Server, Setup, SimOptions, notation};
 use crate::timeline::{Recording, Run, StartState};
 use crate::why_questions::{self, LogEntryRef, QuestionAtEvent};
 
@@ -223,9 +222,7 @@ fn play_best_election(mut run: Run, from: u64, server: ServerId) -> Option<QuizE
     let voters: Vec<ServerId> =
         running_servers(&run).into_iter().map(id).filter(|voter| *voter != server).collect();
     for voter in voters {
-        ScriptCommand::Exchange(Endpoint::Server(server), Endpoint::Server(voter))
-            .perform(&mut run, &mut ConsoleShell::new())
-            .ok()?;
+        LessonScript::read(&[format!("exchange {server} {voter}")]).ok()?.perform(&mut run).ok()?;
     }
     let wins = run.world().server(server)?.node.is_leader();
     Some(QuizEvidenceRun { title: say!("quiz-election", server, wins), run: run.recording(), from })

@@ -1,7 +1,6 @@
 //! The fewest moves that solve a challenge (its `par:`), and a greedy shrinker for when exhaustive search
 //! does not apply.
 
-use crate::console::ConsoleShell;
 use crate::i18n::say;
 use crate::learn::lesson::markdown_line_parser::normalised;
 use crate::learn::lesson::{Lesson, LessonError, LessonScript, LessonTask};
@@ -72,10 +71,8 @@ pub fn describe_shortest_known(lesson: &Lesson, text: &str) -> Result<String, Le
         return Err(LessonError { line: lesson.steps[at].line, what: say!("lesson-par-unsolved") });
     };
 
-    // A command on the block's own line was added by the parser.
-    let lines = script.moves.iter().map(|(line, _)| *line).filter(|line| *line != script.line);
     let text = normalised(text);
-    let commands: Vec<&str> = lines.filter_map(|line| text.lines().nth(line - 1)).collect();
+    let commands: Vec<&str> = script.moves.iter().filter_map(|one| text.lines().nth(one.line - 1)).collect();
     Ok(format!("par: {par}\n{}\n", commands.join("\n")))
 }
 
@@ -88,7 +85,7 @@ fn script_without_commands(
 ) -> Option<LessonScript> {
     let mut moves = [script.moves.get(..from)?, script.moves.get(from + length..)?].concat();
     let mut run = task.begun().clone();
-    let mut shell = ConsoleShell::new();
-    moves.retain(|(_, command)| command.perform(&mut run, &mut shell).is_ok());
-    Some(LessonScript { moves, line: script.line })
+    let mut shell = script.open_shell();
+    moves.retain(|command| command.perform(&mut run, &mut shell).is_ok());
+    Some(LessonScript { moves, ..*script })
 }

@@ -1,12 +1,13 @@
 //! The conditions under which the goals of a step count, for grades and for the best result in a challenge.
 
 use crate::check::goal::Goal;
-use crate::learn::lesson::tools_for_actions::tools_for_action;
+use crate::console::Command;
+use crate::learn::lesson::tools_for_actions::{may_perform, tools_for_action};
 use crate::learn::lesson::{GoalTracker, Lesson, LessonError, LessonScript};
 use crate::raft::{Rules, ServerId};
 use crate::sim::Action;
 use crate::sim::notation::VotedState;
-use crate::timeline::{Recording, Run};
+use crate::timeline::{Recording, Run, TimedAction};
 use std::mem::{Discriminant, discriminant};
 
 /// The goals of a step, and the conditions on a run that reaches them.
@@ -21,6 +22,8 @@ pub struct LessonTask {
     shown: Vec<Discriminant<Action>>,
     /// The tools of all steps since the `start` block. `None` if one of them offers everything.
     tools: Option<Vec<String>>,
+    /// The commands of those steps' buttons and sliders.
+    button_commands: Vec<Command>,
     /// The rule set without the rules whose absence the run must exploit.
     missing: Rules,
     has_sites: bool,
@@ -59,8 +62,8 @@ impl Lesson {
         }
 
         let goals = step.goals.iter().map(|part| part.goal.clone()).collect();
-        let tools: Option<Vec<_>> =
-            self.steps[opens..=number].iter().map(|step| step.tools.clone()).collect();
+        let steps = &self.steps[opens..=number];
+        let tools: Option<Vec<_>> = steps.iter().map(|step| step.tools.clone()).collect();
         Ok(LessonTask {
             goals,
             begun,
@@ -69,6 +72,7 @@ impl Lesson {
             has_sites: self.has_sites(),
             missing: Rules::without(&step.missing),
             tools: tools.map(|tools| tools.concat()),
+            button_commands: steps.iter().flat_map(|step| step.button_commands.clone()).collect(),
         })
     }
 }
@@ -79,6 +83,21 @@ impl LessonTask {
     pub fn begins(&self, run: &Recording) -> bool {
         let given = &self.given;
         run.setup == given.setup && run.start == given.start && run.actions.starts_with(&given.actions)
+    }
+
+    /// Whether a run's opening commands differ from the task's, but only in what they write. Before 0.8, a lesson in
+    /// format 3 kept the quotes around a proposed value, so the same text may have given students another start.
+    pub(in crate::learn) fn begins_with_other_writes(&self, run: &Recording) -> bool {
+        let given = &self.given;
+        let is_alike = |(own, given): (&TimedAction, &TimedAction)| match (&own.action, &given.action) {
+            (Action::Propose { .. }, Action::Propose { .. })
+            | (Action::Submit { .. }, Action::Submit { .. }) => true,
+            (own, given) => own == given,
+        };
+        !self.begins(run)
+            && (&run.setup, &run.start) == (&given.setup, &given.start)
+            && run.actions.len() >= given.actions.len()
+            && run.actions.iter().zip(&given.actions).all(is_alike)
     }
 
     /// Gives a run the task's start, if that only adds the votes that the checker suggests.
@@ -99,6 +118,7 @@ impl LessonTask {
     pub fn forbids(&self, action: &Action) -> Option<RunDisqualificationReason> {
         match action {
             _ if self.shown.contains(&discriminant(action)) => None,
+            _ if self.button_commands.iter().any(|command| may_perform(command, action)) => None,
             Action::SetRules { .. } => Some(RunDisqualificationReason::Rules),
             Action::SetLink { from: Some(from), to: Some(to), .. } if self.may_update_link(*from.max(to)) => {
                 None

@@ -1,14 +1,15 @@
 //! Parses a step's fenced blocks.
 
-use super::super::format::uncapitalise_command;
+use super::super::earlier_commands::is_early_command;
+use super::super::format::{LessonFormat, uncapitalise_command};
 use super::super::line_roles::{LineRole, StepPart};
 use super::super::markdown_line_parser::fence_name;
-use super::super::script::{LessonScript, ScriptCommand};
+use super::super::script::{LessonCommand, LessonScript};
 use super::super::{LessonError, LessonStartBlock, LessonStep};
 use super::{LessonParser, majorities};
-use crate::console::command::Command;
-use crate::console::{self, ConsoleCommand, Dialect, parse_seed, parse_server_count};
+use crate::console::{self, Command, Place, parse_seed, parse_server_count};
 use crate::i18n::{LocalizedText, say};
+use crate::kv::Op;
 use crate::sim::notation;
 use crate::spelling::nearest;
 use crate::timeline::StartState;
@@ -18,6 +19,9 @@ use std::collections::BTreeMap;
 const BLOCKS: [&str; 4] = ["start", "then", "solution", "wrong"];
 /// The blocks that format 2 adds.
 const BLOCKS_2: [&str; 3] = ["play", "measure", "majorities"];
+/// The commands with a tool's name that lessons have had from the start.
+const EARLY_TOOL_COMMANDS: [&str; 9] =
+    ["manual", "heartbeat", "deliver", "drop", "hold", "release", "exchange", "propose", "at"];
 
 impl LessonParser<'_> {
     pub(super) fn block(&mut self, name: &str, step: &mut LessonStep) {
@@ -77,7 +81,7 @@ impl LessonParser<'_> {
             if command != line {
                 self.roles[number - 1] = LineRole::Redacted(command.into());
             }
-            commands.push((number, uncapitalise_command(command.trim())));
+            commands.push((number, self.format().normalise_command(command.trim())));
         }
         commands
     }
@@ -112,20 +116,29 @@ impl LessonParser<'_> {
     fn script(&mut self, line: usize, lines: &[(usize, &str)]) -> LessonScript {
         let mut moves = Vec::new();
         for (line, text) in lines {
-            self.compare_with_file(*line, text, self.written[line - 1]);
-            match ScriptCommand::parse_in(text, self.format().dialect()) {
-                Ok(one) => moves.push((*line, one)),
+            let written = self.written[line - 1].trim();
+            // Only the whole line shows whether its comment has taken the place of a value.
+            let whole = if self.format().strip_comment(written) == written { text } else { written };
+            match LessonCommand::parse(*line, whole, self.format()) {
+                Ok(one) => {
+                    self.compare_with_script(*line, text, written);
+                    moves.push(LessonCommand { text: (*text).into(), ..one });
+                }
                 Err(what) => self.report(*line, what),
             }
         }
-        LessonScript { line, moves }
+        LessonScript::new(line, moves)
     }
 
-    /// Warns if a file would read what was written as something other than this command.
-    pub(super) fn compare_with_file(&mut self, line: usize, command: &str, written: &str) {
-        let command = console::read_command(command, self.format().dialect());
-        let what = command.ok().and_then(|command| console::compare_with_file(written.trim(), &command));
-        self.presentation.warnings.extend(what.map(|what| LessonError { line, what }));
+    /// Warns if an earlier format makes a line write something else than it would in a script.
+    pub(super) fn compare_with_script(&mut self, line: usize, command: &str, written: &str) {
+        if let Ok(command) = self.format().read_command(command)
+            && let Some(Op::Put { key, value }) = command.op()
+            && LessonFormat::Three.read_command(written).as_ref() != Ok(&command)
+        {
+            let what = say!("lesson-earlier-write", key = key.as_str(), value = value.as_str());
+            self.presentation.warnings.push(LessonError { line, what });
+        }
     }
 
     /// Parses a `start` block: the lines that set up the cluster, and the commands that then run.
@@ -135,10 +148,11 @@ impl LessonParser<'_> {
         let mut settings = BTreeMap::new();
         let mut has_begun = false;
         for (line, text) in lines {
-            let is_command = has_begun && self.format().keeps_command_order() && !is_about_cluster(text);
-            let Some(result) = (!is_command).then(|| set_up(&mut block, text)).flatten() else {
+            let setting = uncapitalise_command(text);
+            let is_command = has_begun && self.format().keeps_command_order() && !is_about_cluster(&setting);
+            let Some(result) = (!is_command).then(|| set_up(&mut block, &setting)).flatten() else {
                 // Stopping time changes nothing that a setting could come too late for.
-                has_begun |= ScriptCommand::parse(text) != Ok(ScriptCommand::Manual(true));
+                has_begun |= self.format().read_command(text) != Ok(Command::Manual(true));
                 commands.push((line, text));
                 continue;
             };
@@ -146,8 +160,8 @@ impl LessonParser<'_> {
             if let Err(what) = result {
                 self.report(line, what);
             } else if has_begun {
-                self.add_finding(line, say!("lesson-applies-first", movable = !is_about_cluster(text)));
-            } else if let Some((earlier, _)) = settings.insert(subject_of(text), (line, text)) {
+                self.add_finding(line, say!("lesson-applies-first", movable = !is_about_cluster(&setting)));
+            } else if let Some((earlier, _)) = settings.insert(subject_of(&setting), (line, setting)) {
                 self.add_finding(earlier, say!("lesson-replaced", line = line.to_string()));
             }
         }
@@ -178,9 +192,9 @@ fn set_up(block: &mut LessonStartBlock, text: &str) -> Option<Result<(), Localiz
             };
             state(&whole).map(|servers| (setup.servers, *start) = (servers, StartState::State(whole)))
         }
-        _ => match console::read_command(text, Dialect::Console).ok()? {
+        _ => match console::read_command(text, Place::Console).ok()? {
             Command::Option(setting) => setting.apply(&mut setup.options),
-            Command::Console(ConsoleCommand::Rule(rule, on)) => {
+            Command::Rule(rule, on) => {
                 setup.rules_off = setup.rules_off.set(rule, on);
                 Ok(())
             }
@@ -195,9 +209,9 @@ fn is_about_cluster(text: &str) -> bool {
 }
 
 /// Returns what a line of the setup sets, such as `S1`, `seed` or `option loss`.
-fn subject_of(text: &str) -> Vec<&str> {
+fn subject_of(text: &str) -> Vec<String> {
     let words = text.split([' ', ':', '=']).filter(|word| !word.is_empty());
-    words.take(if is_about_cluster(text) { 1 } else { 2 }).collect()
+    words.take(if is_about_cluster(text) { 1 } else { 2 }).map(String::from).collect()
 }
 
 fn is_state(line: &str) -> bool {
@@ -207,10 +221,13 @@ fn is_state(line: &str) -> bool {
 /// Whether a fenced block is a code sample to display. One whose name resembles a command block's, or that
 /// holds only commands, is probably a typo instead.
 fn is_code_sample(name: &str, lines: &[(usize, &str)]) -> bool {
-    let is_command = |line: &str| match ScriptCommand::parse_in(line, Dialect::CodeSample) {
-        // Released lessons may show a history such as “write x 1”, which was no command then.
-        Ok(command @ ScriptCommand::Typed(_)) => !console::is_tool_word(command.keyword()),
-        other => other.is_ok() || is_state(line) || line.starts_with("servers "),
+    // A stored lesson may show a history such as “write x 1”, which was no command then.
+    let is_history = |line: &str| {
+        let word = line.split(' ').next().unwrap_or(line);
+        console::is_tool_word(word) && !EARLY_TOOL_COMMANDS.contains(&word)
+    };
+    let is_command = |line: &str| {
+        is_early_command(line) && !is_history(line) || is_state(line) || line.starts_with("servers ")
     };
     let all_commands = lines
         .iter()
@@ -224,10 +241,7 @@ fn has_only_commands(lines: &[(usize, &str)]) -> bool {
     let uncommented =
         lines.iter().map(|(_, line)| uncapitalise_command(line.split('#').next().unwrap_or(line).trim()));
     let mut lines = uncommented.filter(|line| !line.is_empty()).peekable();
-    lines.peek().is_some()
-        && lines.all(|line| {
-            is_about_cluster(&line) || ScriptCommand::parse_in(&line, Dialect::CodeSample).is_ok()
-        })
+    lines.peek().is_some() && lines.all(|line| is_about_cluster(&line) || is_early_command(&line))
 }
 
 fn state(text: &str) -> Result<u8, LocalizedText> {

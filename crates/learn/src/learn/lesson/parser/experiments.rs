@@ -39,7 +39,7 @@ impl LessonParser<'_> {
             [(line, text)] => text.trim().strip_prefix("at=").map(|at| (*line, at.into())),
             _ => None,
         };
-        let script = LessonScript { line: begin, moves: Vec::new() };
+        let script = LessonScript::new(begin, Vec::new());
         match (name, at) {
             ("solution", Some(at)) => {
                 self.measured.solutions.push(at);

@@ -73,10 +73,10 @@ impl LessonParser<'_> {
                 }
             }),
             _ => {
-                let control = LessonButtonOrSlider::parse(rest, word == "slider", self.format().dialect());
+                let control = LessonButtonOrSlider::parse(rest, word == "slider", self.format());
                 let control = self.ok_or_report(control);
                 for command in control.iter().flat_map(|it| it.fill_commands(it.first_value())) {
-                    self.compare_with_file(self.line, &command, &command);
+                    self.compare_with_script(self.line, &command, &command);
                 }
                 self.shown.controls.extend(control);
             }
@@ -139,9 +139,8 @@ impl LessonParser<'_> {
         if let Some(before) = presentation.steps.last().filter(|_| ended.opening.is_none()) {
             shown.values.extend_from_slice(&before.values);
         }
-        // The actions of the step's buttons are allowed, however the learner performs them.
-        let of_controls = shown.controls.iter().flat_map(LessonButtonOrSlider::tools);
-        ended.tools = shown.tools.clone().map(|tools| tools.into_iter().chain(of_controls).collect());
+        ended.tools.clone_from(&shown.tools);
+        ended.button_commands = shown.controls.iter().flat_map(LessonButtonOrSlider::list_commands).collect();
         presentation.steps.push(shown);
     }
 }

@@ -1,12 +1,10 @@
 //! Plays the commands of a file one by one, and decides when time passes between them.
 
 use super::super::LessonError;
-use super::super::script::{RUN_EVENTS_MAX, ScriptCommand, act, advance_to, is_bounded};
+use super::super::script::{RUN_EVENTS_MAX, act, advance_to, is_bounded, perform};
 use crate::check::goal::Goal;
-use crate::console::command::{Command, ScriptOnly};
-use crate::console::manual_commands::ManualCommand;
 use crate::console::{
-    ConsoleCommand, ConsoleOutput, ConsoleShell, Dialect, SiteCommand, check_goal, find_doubt,
+    Command, ConsoleOutput, ConsoleShell, Place, ServerRef, SiteCommand, check_goal, find_doubt,
 };
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{ServerId, Timer};
@@ -107,10 +105,7 @@ impl Player {
             return if self.world().is_manual() { self.check_expected() } else { Ok(()) };
         }
 
-        let is_wait = matches!(
-            command,
-            Command::Script(ScriptOnly::Wait(_) | ScriptOnly::Events(_) | ScriptOnly::Until(_))
-        );
+        let is_wait = command.is_wait();
         let is_setup = self.world().now_us() == 0 && sets_up(&command);
         if !is_wait && !is_setup {
             self.pause_before(line, &command)?;
@@ -120,8 +115,7 @@ impl Player {
             return Ok(());
         }
 
-        let command = ConsoleShell::resolve_leader(command, &self.scenario.run)?;
-        self.warn(line, find_doubt(text, &command, Dialect::Script));
+        self.warn(line, find_doubt(text, &command, Place::Script));
         let before = self.world().events();
         self.scenario.starts.push(CommandStart {
             line,
@@ -178,12 +172,10 @@ impl Player {
         let Scenario { run, answers, rounds, .. } = &mut self.scenario;
         let before = run.world().events();
         match command {
-            Command::Script(ScriptOnly::Servers(_) | ScriptOnly::Seed(_))
-            | Command::Console(ConsoleCommand::Open(_)) => Err(say!("script-only-at-top", command = text)),
-            Command::Console(ConsoleCommand::Clear | ConsoleCommand::Fuzz(..)) => {
-                Err(say!("lesson-no-move", found = text))
+            Command::Servers(_) | Command::Seed(_) | Command::Open(_) => {
+                Err(say!("script-only-at-top", command = text))
             }
-            Command::Script(command) => ScriptCommand::convert(command)?.perform(run, &mut self.shell),
+            Command::Clear | Command::Fuzz(..) => Err(say!("lesson-no-move", found = text)),
             Command::Round(round) => {
                 let aim = round.play_on(run).map_err(|why| say!("lesson-refused", command = text, why))?;
                 rounds.push(ToldRound {
@@ -194,7 +186,7 @@ impl Player {
                 Ok(())
             }
             command => {
-                let answer = self.shell.execute_command(text, command, run)?;
+                let answer = perform(text, command, run, &mut self.shell)?;
                 // The story tells the actions.
                 if run.world().events() == before {
                     answers.extend(answer.into_iter().map(|output| (before, output)));
@@ -217,8 +209,8 @@ impl Player {
             _ if typed.is_some_and(|typed| typed != run.shorthand()) => {
                 Some(say!("script-state-changed", state = run.shorthand()))
             }
-            Command::Console(ConsoleCommand::Timeout(servers)) => find_first_timeout(run, before)
-                .filter(|first| !servers.contains(first))
+            Command::Timeout(servers) => find_first_timeout(run, before)
+                .filter(|first| !servers.contains(&ServerRef::Id(*first)))
                 .map(|server| say!("script-earlier-timeout", server)),
             _ => None,
         };
@@ -242,11 +234,10 @@ impl Player {
 fn sets_up(command: &Command) -> bool {
     match command {
         Command::Sites(SiteCommand::Operate(SiteOperation::Crash | SiteOperation::CutOff, _)) => false,
-        Command::Option(_)
-        | Command::Link { .. }
-        | Command::Sites(_)
-        | Command::Manual(ManualCommand::Mode(_))
-        | Command::Console(ConsoleCommand::Rule(..) | ConsoleCommand::Timeout(_)) => true,
+        Command::Option(_) | Command::Sites(_) | Command::Manual(_) | Command::Rule(..) => true,
+        // A line that names the leader has to wait for one.
+        Command::Latency { from, to, .. } => ![from, to].contains(&&ServerRef::Leader),
+        Command::Timeout(servers) => !servers.contains(&ServerRef::Leader),
         _ => false,
     }
 }

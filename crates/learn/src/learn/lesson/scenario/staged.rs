@@ -1,13 +1,11 @@
 //! Executes a command while the rounds keep time stopped, and warns where that makes it do something unexpected.
 
 use super::player::Player;
-use crate::console::command::{Command, DiskBehaviourChange, ScriptOnly};
-use crate::console::manual_commands::ManualCommand;
-use crate::console::{ConsoleCommand, rounds};
+use crate::console::{ClientRequest, Command, DiskBehaviourChange, EndpointRef, Resolver, rounds};
 use crate::i18n::{LocalizedText, say};
 use crate::kv::Op;
 use crate::raft::{Message, MessageBody, ReadMode, ServerId};
-use crate::sim::{Action, ClientId, Endpoint, PacketContent, World};
+use crate::sim::{ClientId, Endpoint, PacketContent, World};
 
 impl Player {
     pub(super) fn execute_staged(
@@ -16,30 +14,32 @@ impl Player {
         text: &str,
         command: Command,
     ) -> Result<(), LocalizedText> {
-        let client = find_client(&command);
+        let names = Resolver::of(self.world());
+        let client = find_client(&command, names);
         let needs_time = needs_time(&command);
-        let is_transfer = matches!(command, Command::Console(ConsoleCommand::Transfer(_)));
+        let is_transfer = matches!(command, Command::Transfer(_));
         self.warn(line, is_transfer.then(|| say!("script-transfer")));
         let delays = (self.world().options().link, self.world().options().fsync);
         let (progress, queued) = (count_progress(self.world()), count_queued(self.world()));
-        let is_heartbeat = matches!(command, Command::Manual(ManualCommand::Heartbeat(_)));
+        let is_heartbeat = matches!(command, Command::Heartbeat(_));
         let read_mode = self.find_read_mode(&command);
-        let is_wipe = matches!(command, Command::Console(ConsoleCommand::Wipe(_)));
+        let is_wipe = matches!(command, Command::Wipe(_));
         let (before, servers) = (self.world().events(), self.world().servers().len());
 
         match command {
-            Command::Manual(ManualCommand::Mode(true)) => {}
+            Command::Manual(true) => {}
             // C1 could not wait for a leader, or try another server after a timeout.
-            Command::Console(ConsoleCommand::Ask(op, None, mode))
+            Command::Ask(request @ ClientRequest { from: None, to: None, .. })
                 if read_mode != Some(ReadMode::Follower) =>
             {
-                let leader = self.world().leader().map(|server| server.node.id());
-                self.execute(text, ConsoleCommand::Ask(op, leader, mode).into())?;
+                let to = self.world().leader().map(|server| server.node.id().into());
+                self.execute(text, Command::Ask(ClientRequest { to, ..request }))?;
             }
-            Command::Manual(ManualCommand::Message(_, from, to @ Endpoint::Client(_)))
-                if self.world().network().between(from, to).next().is_none() =>
+            Command::Message(_, from, EndpointRef::Client(client))
+                if let Ok(from) = names.endpoint(from)
+                    && self.world().network().between(from, Endpoint::Client(client)).next().is_none() =>
             {
-                return Err(say!("script-no-answer", server = from, client = to));
+                return Err(say!("script-no-answer", server = from, client = Endpoint::Client(client)));
             }
             command => self.execute(text, command)?,
         }
@@ -75,24 +75,18 @@ impl Player {
 
     /// Returns how a command's read is served, if it is a read.
     fn find_read_mode(&self, command: &Command) -> Option<ReadMode> {
-        let mode = match command {
-            Command::Console(ConsoleCommand::Ask(Op::Get { .. }, _, mode)) => mode,
-            Command::LocalRequest(action)
-                if let Action::Submit { op: Op::Get { .. }, mode, .. } = &**action =>
-            {
-                mode
-            }
-            _ => return None,
-        };
+        let Command::Ask(ClientRequest { op: Op::Get { .. }, mode, .. }) = command else { return None };
         Some(mode.unwrap_or(self.world().options().reads))
     }
 }
 
 /// Returns the client that a command makes send a request.
-fn find_client(command: &Command) -> Option<ClientId> {
+fn find_client(command: &Command, names: Resolver) -> Option<ClientId> {
     match command {
-        Command::Console(ConsoleCommand::Ask(..)) => Some(ClientId::PERSON),
-        Command::LocalRequest(action) if let Action::Submit { client, .. } = **action => client,
+        Command::Ask(ClientRequest { from: None, .. }) => Some(ClientId::PERSON),
+        Command::Ask(ClientRequest { from: Some(server), .. }) => {
+            names.one(*server).ok().map(ClientId::local_to)
+        }
         Command::Round(rounds::Round::Retry(client)) => Some(*client),
         _ => None,
     }
@@ -101,14 +95,12 @@ fn find_client(command: &Command) -> Option<ClientId> {
 /// Whether a command has an effect only while time passes.
 fn needs_time(command: &Command) -> bool {
     match command {
-        Command::Script(ScriptOnly::Wait(us)) => *us > 0,
-        Command::Link { .. }
-        | Command::Console(
-            ConsoleCommand::Clock(..)
-            | ConsoleCommand::Disk(_, DiskBehaviourChange::Fsync(_) | DiskBehaviourChange::Stall(_))
-            | ConsoleCommand::Schedule(..)
-            | ConsoleCommand::Workload(Some(_)),
-        ) => true,
+        Command::Wait(us) => *us > 0,
+        Command::Latency { .. }
+        | Command::Clock(..)
+        | Command::Disk(_, DiskBehaviourChange::Fsync(_) | DiskBehaviourChange::Stall(_))
+        | Command::Schedule(..)
+        | Command::Workload(Some(_)) => true,
         _ => false,
     }
 }

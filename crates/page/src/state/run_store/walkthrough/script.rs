@@ -203,12 +203,10 @@ impl RunStore {
 
     /// Makes the open run editable, if it is exactly what this script plays. Returns whether it is.
     pub fn attach_script(&self, text: &str) -> bool {
-        let is_same = |it: &Transcript| {
-            self.with_timeline(|timeline| {
-                timeline.branches().count() == 1 && *timeline.recording() == it.run.recording()
-            })
-        };
-        let transcript = Transcript::play(text).ok().filter(is_same);
+        let recording = self.with_timeline(|timeline| {
+            (timeline.branches().count() == 1).then(|| timeline.recording().clone())
+        });
+        let transcript = recording.and_then(|recording| Transcript::of_recording(text, &recording));
         transcript.map(|it| self.begin_script(it, EditHistory::default(), false)).is_some()
     }
 
