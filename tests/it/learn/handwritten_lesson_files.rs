@@ -1,6 +1,6 @@
 //! Lesson files as people type them.
 
-use wavetank::learn::lesson::{InlineSpan, Lesson, judge, parse};
+use wavetank::learn::lesson::{Lesson, judge, parse};
 
 const LESSON: &str = include_str!("../../foreign/made/typed/week5.md");
 
@@ -63,12 +63,8 @@ fn other_spellings_make_the_same_lesson() {
 fn ordinary_teaching_text_is_prose() {
     let text = "Wait [150, 300] ms for log[3], 2 * 3 * 4 \\[S9].\n\nSee [the paper](https://raft.github.io/raft.pdf).\n\n- one\n- two\n\n```go\nif x {\n  y()\n}\n```";
     let lesson = parse(&LESSON.replace("One last question.", text)).unwrap();
-    let words = |span: &InlineSpan| match span {
-        InlineSpan::Plain(words) | InlineSpan::Code(words) => words.clone(),
-        other => panic!("{other:?}"),
-    };
     let prose: Vec<String> =
-        lesson.steps[3].prose.iter().map(|text| text.iter().map(words).collect()).collect();
+        lesson.steps[3].prose.iter().map(wavetank::learn::markdown::to_plain_text).collect();
     let link = "See the paper (https://raft.github.io/raft.pdf).";
     assert_eq!(
         prose,

@@ -1,19 +1,17 @@
 //! The Markdown of lessons and courses.
 
 use wavetank::learn::lesson::{InlineSpan, Paragraph, check_lesson, parse, parse_presented};
-use wavetank::learn::markdown::{Block, LinkTarget, parse_blocks, split_link};
+use wavetank::learn::markdown::{Block, LinkTarget, parse_blocks};
 
 /// Writes spans in a notation that shows their kinds.
 fn outline_spans(spans: &[InlineSpan]) -> String {
-    if let Some((words, address, rest)) = split_link(spans) {
-        return format!("a({words} → {address}){}", outline_spans(rest));
-    }
     let Some((first, rest)) = spans.split_first() else { return String::new() };
     let first = match first {
         InlineSpan::Plain(words) => words.clone(),
         InlineSpan::Strong(words) => format!("b({words})"),
         InlineSpan::Code(words) => format!("code({words})"),
         InlineSpan::Thing(words, _) => format!("thing({words})"),
+        InlineSpan::Link { words, address } => format!("a({words} → {address})"),
     };
     first + &outline_spans(rest)
 }

@@ -4,7 +4,8 @@
 
 use std::fmt::Write as _;
 use wavetank::learn::broken_rules;
-use wavetank::learn::lesson::{InlineSpan, Lesson, Paragraph, parse};
+use wavetank::learn::lesson::{Lesson, parse};
+use wavetank::learn::markdown::to_plain_text;
 
 /// A step of a lesson, by its number from 1.
 type LessonStepRef = (&'static str, usize);
@@ -185,26 +186,16 @@ fn lesson(name: &str) -> Lesson {
     parse(&super::lessons::text("en", name)).unwrap()
 }
 
-fn plain(text: &Paragraph) -> String {
-    let words = |span: &InlineSpan| match span {
-        InlineSpan::Plain(words)
-        | InlineSpan::Strong(words)
-        | InlineSpan::Code(words)
-        | InlineSpan::Thing(words, _) => words.clone(),
-    };
-    text.iter().map(words).collect()
-}
-
 fn asked((name, number): LessonStepRef) -> String {
     let lesson = lesson(name);
     let question = lesson.steps[number - 1].question.as_ref();
     let question = question.unwrap_or_else(|| panic!("{name}, step {number}, asks nothing"));
-    format!("{} (`{name}` {number})", plain(&question.text))
+    format!("{} (`{name}` {number})", to_plain_text(&question.text))
 }
 
 fn done((name, number): LessonStepRef) -> String {
     let goals: Vec<String> =
-        lesson(name).steps[number - 1].goals.iter().map(|goal| plain(&goal.text)).collect();
+        lesson(name).steps[number - 1].goals.iter().map(|goal| to_plain_text(&goal.text)).collect();
     assert!(!goals.is_empty(), "{name}, step {number}, has no goal");
     format!("{} (`{name}` {number})", goals.join("; "))
 }

@@ -12,7 +12,7 @@ pub use blocks::{Block, ColumnAlignment};
 pub use links::LinkTarget;
 pub(super) use links::is_below_folder;
 pub(super) use reader::Document;
-pub use spans::{InlineReferenceTarget, InlineSpan, Paragraph, split_link, to_plain_text};
+pub use spans::{InlineReferenceTarget, InlineSpan, Paragraph, to_plain_text};
 
 use super::lesson_error::LessonError;
 

@@ -1,7 +1,6 @@
 //! Turns the CommonMark parser's events into the spans of a paragraph, and reports markup that is not rendered.
 
 use super::reader::{JOINER, Reader};
-use super::spans::create_link;
 use super::{InlineReferenceTarget, InlineSpan, LinkTarget, Paragraph};
 use crate::i18n::{LocalizedText, say};
 use crate::learn::figure2::PARTS;
@@ -194,7 +193,7 @@ impl Reader<'_> {
                 self.refuse(offset, what, is_strong || is_nested);
             }
         }
-        create_link(&words, address).into_iter().for_each(|span| spans.push(span));
+        spans.push(InlineSpan::Link { words, address: address.into() });
     }
 
     /// Reports brackets that point at nothing. Released lessons may have any within emphasis, headings and links.

@@ -17,6 +17,13 @@ pub enum InlineSpan {
     Code(String),
     /// A reference to a server, link, entry or rule: `[S1]`, or `[the leader](S1)`.
     Thing(String, InlineReferenceTarget),
+    /// A hyperlink: `[the paper](https://raft.github.io)`.
+    Link {
+        /// The words that are shown.
+        words: String,
+        /// The address as it was written. It may lead nowhere, which the lesson's checker reports.
+        address: String,
+    },
 }
 
 /// The target of a reference in a lesson's text.
@@ -55,24 +62,8 @@ pub fn to_plain_text(text: &Paragraph) -> String {
         InlineSpan::Plain(words)
         | InlineSpan::Strong(words)
         | InlineSpan::Code(words)
-        | InlineSpan::Thing(words, _) => words.as_str(),
+        | InlineSpan::Thing(words, _) => words.clone(),
+        InlineSpan::Link { words, address } => format!("{words} ({address})"),
     });
     words.collect()
-}
-
-/// Returns the spans of a link. The released [`InlineSpan`] has no variant for one, so it reads “words (address)”.
-pub(super) fn create_link(words: &str, address: &str) -> [InlineSpan; 3] {
-    [format!("{words} ("), address.into(), ")".into()].map(InlineSpan::Plain)
-}
-
-/// Finds a link at the start of the spans. Returns its words, its address and the spans after it.
-#[must_use]
-pub fn split_link(spans: &[InlineSpan]) -> Option<(&str, &str, &[InlineSpan])> {
-    let [InlineSpan::Plain(opening), InlineSpan::Plain(address), InlineSpan::Plain(closing), after @ ..] =
-        spans
-    else {
-        return None;
-    };
-    let words = opening.strip_suffix(" (")?;
-    (closing == ")").then_some((words, address, after))
 }

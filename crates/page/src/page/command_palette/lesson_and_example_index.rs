@@ -59,9 +59,13 @@ fn list_questions<'a>(file: &'a str, key: &str) -> impl Iterator<Item = &'a str>
 fn collect_words(blocks: &[Block]) -> String {
     let mut words = String::new();
     for (mut text, _) in blocks.iter().flat_map(Block::flatten) {
-        text.retain(
-            |span| !matches!(span, InlineSpan::Plain(it) if it.starts_with('?') && !it.contains(' ')),
-        );
+        for span in &mut text {
+            if let InlineSpan::Link { words, address } = span
+                && address.starts_with('?')
+            {
+                *span = InlineSpan::Plain(std::mem::take(words));
+            }
+        }
         words += &(to_plain_text(&text) + " ");
     }
     words

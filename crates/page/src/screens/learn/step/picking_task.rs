@@ -14,7 +14,7 @@ pub fn draw_concluded(open: &OpenLessonState, conclusion: &LocalizedText) -> Htm
     if let Some(Block::Paragraph(text)) = blocks.last_mut()
         && matches!(text.last(), Some(InlineSpan::Strong(_)))
     {
-        while text.pop_if(|span| !matches!(span, InlineSpan::Plain(_))).is_some() {}
+        while text.pop_if(|span| !matches!(span, InlineSpan::Plain(_) | InlineSpan::Link { .. })).is_some() {}
     }
     html! {
         <>

@@ -10,7 +10,7 @@ use crate::widgets::button::page_button;
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::say;
 use wavetank_learn::learn::lesson::PredictionQuestion;
-use wavetank_learn::learn::markdown::split_link;
+use wavetank_learn::learn::markdown::InlineSpan;
 use wavetank_learn::learn::page_address::PageAddress;
 use yew::prelude::*;
 
@@ -46,9 +46,9 @@ pub fn draw_score(page: &PageHandle, open: &OpenLessonState) -> Html {
 
 /// Returns the name of the first lesson that a question's reason links to, and the link's words.
 pub fn find_lesson(question: &PredictionQuestion) -> Option<(String, &str)> {
-    (0..question.because.len()).find_map(|at| {
-        let (words, address, _) = split_link(&question.because[at..])?;
-        Some((PageAddress::parse(address).get("lesson")?.to_owned(), words))
+    question.because.iter().find_map(|span| {
+        let InlineSpan::Link { words, address } = span else { return None };
+        Some((PageAddress::parse(address).get("lesson")?.to_owned(), words.as_str()))
     })
 }
 

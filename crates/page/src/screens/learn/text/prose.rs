@@ -14,7 +14,7 @@ use crate::widgets::manual_links::link_in_new_tab;
 use wavetank_base::i18n::say;
 use wavetank_learn::learn::lesson::{InlineReferenceTarget, InlineSpan, Paragraph};
 pub use wavetank_learn::learn::markdown::to_plain_text;
-use wavetank_learn::learn::markdown::{Block, ColumnAlignment, LinkTarget, split_link};
+use wavetank_learn::learn::markdown::{Block, ColumnAlignment, LinkTarget};
 use yew::prelude::*;
 
 /// Draws a paragraph of the open lesson.
@@ -92,25 +92,10 @@ impl BlockStyle<'_> {
 }
 
 fn draw_spans(text: &Paragraph, folder: Option<&str>) -> Html {
-    let mut drawn = Vec::new();
-    let mut rest = text.as_slice();
-    while let Some((span, after)) = rest.split_first() {
-        if let Some((words, address, after)) = split_link(rest)
-            && let Some(target) = LinkTarget::parse(address)
-        {
-            drawn.push(
-                html! { <TextLink words={words.to_owned()} {target} folder={folder.map(String::from)} /> },
-            );
-            rest = after;
-        } else {
-            drawn.push(draw_span(span));
-            rest = after;
-        }
-    }
-    drawn.into_iter().collect()
+    text.iter().map(|span| draw_span(span, folder)).collect()
 }
 
-fn draw_span(span: &InlineSpan) -> Html {
+fn draw_span(span: &InlineSpan, folder: Option<&str>) -> Html {
     match span {
         InlineSpan::Plain(words) if words == "\n" => html! { <br /> },
         InlineSpan::Plain(words) => match LinkTarget::parse(words) {
@@ -126,6 +111,12 @@ fn draw_span(span: &InlineSpan) -> Html {
         InlineSpan::Thing(words, thing) => {
             html! { <HoverHighlightText words={words.clone()} thing={*thing} /> }
         }
+        InlineSpan::Link { words, address } => match LinkTarget::parse(address) {
+            Some(target) => {
+                html! { <TextLink words={words.clone()} {target} folder={folder.map(String::from)} /> }
+            }
+            None => html! { { format!("{words} ({address})") } },
+        },
     }
 }
 
