@@ -31,7 +31,7 @@ pub use elections::split_vote;
 pub use entries::{EntryOriginAndReplicas, entry_before, entry_history};
 pub use fault_model_compliance::is_harmless_deletion;
 pub use fuzzy_search::{QuestionSearchMatch, find};
-pub use glossary::{TERMS, glossary_terms};
+pub use glossary::GLOSSARY_TERMS;
 pub use last_occurrence::AskableEventKind;
 pub use rule_to_figure2_line::Figure2Line;
 pub use run_headline::RunHeadline;
@@ -135,7 +135,7 @@ pub enum RunQuestion {
     Event(EventId),
     /// Why did this happen the last time, if it ever has?
     Last(AskableEventKind),
-    /// What does this word mean? An entry of the glossary, such as one of [`TERMS`].
+    /// What does this word mean? An entry of the glossary, such as one of [`GLOSSARY_TERMS`].
     Meaning(&'static str),
 }
 

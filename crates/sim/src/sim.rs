@@ -43,7 +43,7 @@ pub use network::{Network, Packet, cuts_between};
 pub use options::{NetworkLinkOptions, SimOptions};
 pub use packet_content::{ClientReply, DropReason, PacketContent};
 pub use range_checks::SPAN_US_MAX;
-pub use rng::{DistributionShape, FaultSamplePurpose, RandomSamplePurpose, Seed, happens, sample, within};
+pub use rng::{DistributionShape, RandomSamplePurpose, Seed, happens, sample, within};
 pub use scheduled_fault_kinds::ScheduledFaultKind;
 pub use server::{MessageAwaitingWrite, PendingClientRead, ProposedRequest, RunningTimer, Server};
 pub use setup::Setup;

@@ -15,9 +15,9 @@ use wavetank::raft::{ConfigChange, Index, Rule, ServerId, ServerSet, Term, Timer
 use wavetank::sim::{Action, ClientId, PacketName, Setup, SimOptions};
 use wavetank::timeline::{Run, RunDocument, RunDriver, SeekTarget, StartState, Timeline};
 use wavetank::why_questions::{
-    AskableEventKind, LogEntryRef, QuestionAtEvent, QuestionSearchMatch, RunQuestion, ServerWhyQuestion,
-    WhatIfDelivery, about_event, about_message, about_server, arrival, entry_history, find, glossary_terms,
-    now,
+    AskableEventKind, GLOSSARY_TERMS, LogEntryRef, QuestionAtEvent, QuestionSearchMatch, RunQuestion,
+    ServerWhyQuestion, WhatIfDelivery, about_event, about_message, about_server, arrival, entry_history,
+    find, now,
 };
 
 fn slot(index: u64) -> LogEntryRef {
@@ -756,7 +756,7 @@ fn every_offered_question_has_an_answer_and_a_label() {
             run.world().ids().flat_map(|id| about_server(&run, id)).collect();
         questions.extend(packets.flat_map(about_message));
         questions.extend(now(&run));
-        questions.extend(glossary_terms().map(RunQuestion::Meaning));
+        questions.extend(GLOSSARY_TERMS.iter().copied().map(RunQuestion::Meaning));
         for question in questions {
             let (label, answer) = (
                 QuestionAtEvent::from(question).label(&run).to_string(),

@@ -3,14 +3,11 @@
 use super::answer::QuestionAnswer;
 use crate::i18n::{LocalizedText, say};
 
-/// Returns the catalogue selectors of all glossary entries. The length of [`TERMS`] is part of a released type.
-pub fn glossary_terms() -> impl Iterator<Item = &'static str> {
-    ["consensus", "state-machine-safety"].into_iter().chain(TERMS)
-}
-
 /// The catalogue selectors of glossary entries: first concepts, then Raft's identifiers, which are not
 /// translated.
-pub const TERMS: [&str; 44] = [
+pub const GLOSSARY_TERMS: &[&str] = &[
+    "consensus",
+    "state-machine-safety",
     "term",
     "leader",
     "follower",

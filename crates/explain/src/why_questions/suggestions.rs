@@ -6,8 +6,8 @@ use super::elections::refusal_questions;
 use super::entries::last_erased;
 use super::replication::rejecting_guard;
 use super::{
-    AskableEventKind, LogEntryRef, QuestionAtEvent, RunQuestion, ServerWhyQuestion, WhatIfDelivery,
-    glossary_terms,
+    AskableEventKind, GLOSSARY_TERMS, LogEntryRef, QuestionAtEvent, RunQuestion, ServerWhyQuestion,
+    WhatIfDelivery,
 };
 use crate::account::{Deed, Replication};
 use crate::explain::why_vote;
@@ -166,7 +166,7 @@ pub(super) fn all_questions(run: &Run, text: &str) -> Vec<QuestionAtEvent> {
     let newest = view.world().servers().iter().map(|server| server.node.term().0).max();
     questions.extend(numbers.iter().copied().chain(newest).map(|term| RunQuestion::Term(Term(term))));
     questions.extend(view.world().clients().iter().map(|client| RunQuestion::Client(client.id)));
-    questions.extend(glossary_terms().map(RunQuestion::Meaning));
+    questions.extend(GLOSSARY_TERMS.iter().copied().map(RunQuestion::Meaning));
 
     // There is no entry 0, and no election in term 0.
     let is_there = |question: &RunQuestion| match question {

@@ -6,7 +6,7 @@ use crate::widgets::dialog::page_dialog;
 use crate::widgets::glossary_tooltip::{definition, name};
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::say;
-use wavetank_explain::why_questions::glossary_terms;
+use wavetank_explain::why_questions::GLOSSARY_TERMS;
 use yew::prelude::*;
 
 /// The list of all terms.
@@ -17,7 +17,7 @@ pub fn GlossaryDialog() -> Html {
         <>
             <p class="faint">{ say!("term-glossary-about").into_html() }</p>
             <dl class="glossary">
-                { for glossary_terms().map(|term| html! {
+                { for GLOSSARY_TERMS.iter().copied().map(|term| html! {
                     <div key={term}><dt>{ name(term).into_html() }</dt><dd>{ definition(term) }</dd></div>
                 }) }
             </dl>

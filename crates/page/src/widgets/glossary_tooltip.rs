@@ -8,7 +8,7 @@ use crate::browser::hooks::{clone, use_element};
 use std::cell::Cell;
 use std::fmt::Display;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_explain::why_questions::glossary_terms;
+use wavetank_explain::why_questions::GLOSSARY_TERMS;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -31,7 +31,7 @@ pub fn definition(term: &'static str) -> Html {
 /// not tab stops, since a long list would have hundreds.
 pub fn with_tooltips(text: impl Display, in_list: bool) -> Html {
     let names: Vec<(&'static str, String)> =
-        glossary_terms().map(|term| (term, name(term).to_string())).collect();
+        GLOSSARY_TERMS.iter().copied().map(|term| (term, name(term).to_string())).collect();
     let text = text.to_string();
     let part = |(n, (term, part)): (usize, (Option<&'static str>, &str))| match term {
         Some(term) => html! { <GlossaryTooltip key={n} {term} text={part.to_owned()} {in_list} /> },
@@ -150,7 +150,7 @@ mod tests {
     #[test]
     fn every_term_has_a_definition_and_a_source_of_its_own() {
         let describe = |say: fn(&'static str) -> LocalizedText| {
-            let texts: Vec<_> = glossary_terms().map(|term| say(term).to_string()).collect();
+            let texts: Vec<_> = GLOSSARY_TERMS.iter().copied().map(|term| say(term).to_string()).collect();
             assert!(
                 texts.iter().all(|text| texts.iter().filter(|other| *other == text).count() == 1),
                 "{texts:?}"

@@ -14,7 +14,7 @@ pub use healing::{MajorityHealingPlan, final_fault, heal_all, heal_majority, hea
 
 use super::action::Action;
 use super::options::{NetworkLinkOptions, SimOptions};
-use super::rng::{DistributionShape, FaultSamplePurpose, Seed, within};
+use super::rng::{DistributionShape, RandomSamplePurpose, Seed, sample, within};
 use super::setup::Setup;
 use super::world::World;
 use crate::kv::Op;
@@ -297,7 +297,7 @@ impl FaultPlanBuilder {
 /// choice is determined by the run's seed and its number of events.
 #[must_use]
 pub fn perturb_message(world: &World) -> Option<Action> {
-    let random = |k| FaultSamplePurpose::Message.sample(world.setup().seed, world.events(), k);
+    let random = |k| sample(world.setup().seed, RandomSamplePurpose::MessageFault, 0, world.events(), k);
     let mut names: Vec<_> = world.network().packets().map(|packet| (packet.name, packet.held)).collect();
     crate::collections::sort(&mut names);
     let last = names.len().checked_sub(1)?;

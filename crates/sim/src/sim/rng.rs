@@ -39,30 +39,50 @@ impl<'de> Deserialize<'de> for Seed {
     }
 }
 
-/// What a random sample is used for. Each variant describes the rest of its key (see [`sample`]). Changing the
-/// numbers changes how recordings replay.
+/// What a random sample is used for. Each variant describes the rest of its key (see [`sample`]).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[repr(u64)]
 pub enum RandomSamplePurpose {
     /// The length of an election timeout, keyed by server, term, and the number of timeouts fired in that
     /// term.
-    ElectionTimeout = 1,
+    ElectionTimeout,
     /// A message's latency, keyed by directed link, time bucket, and ordinal in that bucket.
-    Latency = 2,
+    Latency,
     /// Whether a message is lost. Keyed like its latency.
-    Loss = 3,
+    Loss,
     /// Whether a message is duplicated. Keyed like its latency.
-    Duplication = 4,
+    Duplication,
     /// The latency of a duplicate. Keyed like the original's.
-    CopyLatency = 5,
+    CopyLatency,
     /// The duration of a disk write, keyed by server, time bucket, and ordinal in that bucket.
-    Fsync = 6,
+    Fsync,
     /// The target of a scheduled fault, keyed by the fault's number, the count of earlier injections, and 0
     /// or a server's number.
-    Schedule = 7,
+    Schedule,
     /// A background request, keyed by client, serial number, and the decision: 0 for the operation, 1 for
     /// whether to use the hot key, 2 for the other key.
-    Workload = 8,
+    Workload,
+    /// Which message in flight a fuzzer perturbs, and how. Keyed by 0, the event count, and an ordinal.
+    MessageFault,
+    /// The next actions of an adversary, or of a guest's fault run. Keyed by 0, a moment, and an ordinal.
+    FaultActions,
+}
+
+impl RandomSamplePurpose {
+    /// Returns the purpose's number, and a salt for two that share one. Changing either changes how runs replay.
+    const fn key(self) -> (u64, u64) {
+        match self {
+            RandomSamplePurpose::ElectionTimeout => (1, 0),
+            RandomSamplePurpose::Latency => (2, 0),
+            RandomSamplePurpose::MessageFault => (2, 1 << 56),
+            RandomSamplePurpose::FaultActions => (2, 1 << 57),
+            RandomSamplePurpose::Loss => (3, 0),
+            RandomSamplePurpose::Duplication => (4, 0),
+            RandomSamplePurpose::CopyLatency => (5, 0),
+            RandomSamplePurpose::Fsync => (6, 0),
+            RandomSamplePurpose::Schedule => (7, 0),
+            RandomSamplePurpose::Workload => (8, 0),
+        }
+    }
 }
 
 /// Returns 64 pseudo-random bits, determined by the seed and the key `(purpose, subject, moment, k)`.
@@ -71,39 +91,16 @@ pub fn sample(seed: Seed, purpose: RandomSamplePurpose, subject: u64, moment: u6
     KeyedSampler::new(seed, purpose).sample(subject, moment, k)
 }
 
-/// A random choice of the code that injects faults, as opposed to one of the world.
-///
-/// [`RandomSamplePurpose`] is released and cannot gain a variant, so these are keyed as latencies of links that do not exist.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FaultSamplePurpose {
-    /// Which message in flight to perturb, and how.
-    Message,
-    /// The next actions of an adversary, or of a guest's fault run.
-    Actions,
-}
-
-impl FaultSamplePurpose {
-    /// Returns 64 pseudo-random bits for this choice, keyed by `moment` and `k`.
-    #[must_use]
-    pub fn sample(self, seed: Seed, moment: u64, k: u64) -> u64 {
-        // The codes of real links fit into two bytes.
-        let subject = match self {
-            FaultSamplePurpose::Message => 1 << 16,
-            FaultSamplePurpose::Actions => 1 << 17,
-        };
-        sample(seed, RandomSamplePurpose::Latency, subject, moment, k)
-    }
-}
-
 /// A source of samples for one seed and purpose, which hashes those two only once.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct KeyedSampler(u64);
 
 impl KeyedSampler {
     pub(super) fn new(seed: Seed, purpose: RandomSamplePurpose) -> KeyedSampler {
+        let (number, salt) = purpose.key();
         // Each word is folded in by a finalizer whose every output bit depends on every input bit
         // (Stafford's "Mix13", as in SplitMix64).
-        KeyedSampler(mix(seed.0 ^ (purpose as u64).wrapping_mul(0x9e37_79b9_7f4a_7c15)))
+        KeyedSampler(mix(seed.0 ^ number.wrapping_mul(0x9e37_79b9_7f4a_7c15)) ^ salt)
     }
 
     #[inline]

@@ -10,8 +10,8 @@ use crate::go_lab::part::GoLabPart;
 use crate::raft::ServerId;
 use crate::sim::chaos::{self, perturb_message};
 use crate::sim::{
-    Action, FaultSamplePurpose, NetworkLinkOptions, Packet, PacketContent, PacketName, Seed, Setup,
-    SimOptions, World, within,
+    Action, NetworkLinkOptions, Packet, PacketContent, PacketName, RandomSamplePurpose, Seed, Setup,
+    SimOptions, World, sample, within,
 };
 use crate::stage_tests::fault_script::{FaultRunSubject, GuestFaultScript};
 use crate::stage_tests::liveness::SECOND_US;
@@ -138,7 +138,7 @@ impl FaultDecisionSampler {
 
 /// Returns a random number below `count` for the key `k`.
 fn sample_below(seed: Seed, at_us: u64, k: u64, count: u64) -> u64 {
-    within(FaultSamplePurpose::Actions.sample(seed, at_us, k), 0, count - 1)
+    within(sample(seed, RandomSamplePurpose::FaultActions, 0, at_us, k), 0, count - 1)
 }
 
 /// Injects random commands and faults. It often deposes the leader, since a solution's own timeouts cause few

@@ -12,7 +12,7 @@ use crate::sim::action::Action;
 use crate::sim::ids::{ClientId, Endpoint, PacketName};
 use crate::sim::network::Packet;
 use crate::sim::packet_content::PacketContent;
-use crate::sim::rng::FaultSamplePurpose;
+use crate::sim::rng::{RandomSamplePurpose, sample};
 use crate::sim::world::World;
 use rand::SeedableRng;
 use rand::rngs::Xoshiro256PlusPlus;
@@ -87,7 +87,7 @@ impl Adversary {
     /// by the run's seed and its number of events.
     #[must_use]
     pub fn new(world: &World, more: bool) -> Adversary {
-        let seed = FaultSamplePurpose::Actions.sample(world.setup().seed, world.events(), 0);
+        let seed = sample(world.setup().seed, RandomSamplePurpose::FaultActions, 0, world.events(), 0);
         let mut dice = FaultRng(Xoshiro256PlusPlus::seed_from_u64(seed));
 
         let left = dice.between(4, 24);
