@@ -249,6 +249,7 @@ fn in_round(HeartbeatRound(round): HeartbeatRound) -> String {
 /// Describes a message in a few words.
 pub fn describe_message(body: &MessageBody) -> String {
     match body {
+        MessageBody::Other => "other".into(),
         MessageBody::RequestVote { last_index, last_term, transfer } => {
             format!("vote? {last_index}.{last_term}{}", if *transfer { " by transfer" } else { "" })
         }

@@ -25,7 +25,7 @@ use crate::protocol::field_naming::FieldNaming;
 use crate::protocol::server_step_record::{
     DeclaredExtensions, GuestInput, GuestStep, StepKey, UnansweredRequest,
 };
-use crate::raft::{Index, Payload, RaftOrUnknownMessage, ServerId, Term};
+use crate::raft::{Index, MessageBody, Payload, ServerId, Term};
 use crate::stages_and_checks::{CheckSubject, FindingSeverity, JudgeCheck, LineFocus, MistakeConsequence};
 use crate::verdict_text::{say, with_hint};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -313,7 +313,7 @@ impl GuestStepChecker<'_> {
 
     /// Whether the input is a message of a custom type, which may have any effect.
     fn is_unknown_input(&self) -> bool {
-        self.step.received().is_some_and(|message| message.protocol() == RaftOrUnknownMessage::Unknown)
+        self.step.received().is_some_and(|message| message.body == MessageBody::Other)
     }
 }
 

@@ -679,7 +679,8 @@ export type Body =
     }
   | { readIndex: { read: number } }
   | { readIndexReply: { asked: number; read: number; index: number | null } }
-  | "timeoutNow";
+  | "timeoutNow"
+  | "other";
 
 /** An entry as messages carry it; a command is bytes to Raft. */
 export interface Entry {

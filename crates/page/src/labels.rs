@@ -3,10 +3,11 @@
 use std::fmt::Display;
 use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use wavetank_raft::{
-    AppendOutcome, Configuration, GuestEntryTerm, Message, MessageBody, Payload, ReadMode, RoleName,
-    ServerSet, SnapshotOutcome, Term,
+    AppendOutcome, Configuration, Message, MessageBody, Payload, ReadMode, RoleName, ServerSet,
+    SnapshotOutcome, Term,
 };
 use wavetank_sim::kv::{KvCommand, Op};
+use wavetank_sim::sim::guest_values;
 use wavetank_sim::sim::options::EnumOption;
 use wavetank_sim::sim::{
     ClientReply, PacketContent, PeriodicFaultSchedule, RequestOutcome, ScheduledFaultKind, Server, World,
@@ -70,10 +71,7 @@ pub fn state_label(world: &World, server: &Server) -> LocalizedText {
 /// Formats an entry's term, or `?` if a guest does not reveal it.
 #[must_use]
 pub fn entry_term_text(term: Term) -> String {
-    match GuestEntryTerm::of(term) {
-        GuestEntryTerm::Known(term) => term.to_string(),
-        GuestEntryTerm::Unknown => "?".into(),
-    }
+    if term == guest_values::UNKNOWN_TERM { "?".into() } else { term.to_string() }
 }
 
 fn role_name(server: &Server) -> &'static str {
@@ -206,6 +204,7 @@ fn message_name(message: &Message) -> &'static str {
         MessageBody::ReadIndex { .. } => "ReadIndex",
         MessageBody::ReadIndexReply { index: Some(_), .. } => "read-index",
         MessageBody::ReadIndexReply { .. } => "read-index-refused",
+        MessageBody::Other => "other",
     }
 }
 
@@ -262,7 +261,7 @@ fn message_lines(message: &Message) -> Vec<LabelledValue> {
         } => {
             lines.push(line("lastIncludedIndex", *last_index));
             lines.push(line("lastIncludedTerm", *last_term));
-            if !message.body.is_guest_snapshot() {
+            if !guest_values::is_install_snapshot(&message.body) {
                 lines.push(line(say!("panel-line-configuration"), configuration.to_string()));
                 lines.push(line("offset", *offset));
                 lines.push(line("data", say!("panel-bytes", bytes = data.0.len())));
@@ -278,6 +277,7 @@ fn message_lines(message: &Message) -> Vec<LabelledValue> {
             };
             lines.push(line(say!("panel-line-reply"), says));
         }
+        MessageBody::Other => {}
         MessageBody::TimeoutNow => {
             lines.push(line(say!("panel-line-request"), say!("panel-timeout-now", server = message.to)));
         }

@@ -25,7 +25,7 @@
 //! | `transfer.rs` | leadership transfer (D3.10) |
 //! | [`types`], [`log`], [`quorum`] | terms and indexes, the log's storage, majorities |
 //! | [`interface`], [`options`], [`rules`] | inputs and effects, settings, the rules' switches |
-//! | `guest_state_mirror.rs`, `canonical.rs` | not Raft: support for other people's servers, and for the search |
+//! | `overwrite.rs`, `canonical.rs` | not Raft: setting a node's state from outside, and support for the search |
 //!
 //! # Guards and choices
 //!
@@ -63,13 +63,13 @@
 mod canonical;
 pub mod config;
 mod election;
-mod guest_state_mirror;
 pub mod interface;
 pub mod log;
 mod membership;
 pub mod message;
 pub mod node;
 pub mod options;
+mod overwrite;
 pub mod persistence;
 pub mod quorum;
 mod reads;
@@ -82,12 +82,12 @@ mod transfer;
 pub mod types;
 
 pub use config::{ConfigChange, ConfigChangeError, Configuration};
-pub use guest_state_mirror::{GuestEntryTerm, GuestTimer, RaftOrUnknownMessage};
 pub use interface::{Effect, Input, RefusalReason};
 pub use log::{Entries, Entry, Log, Payload};
 pub use message::{AppendOutcome, ConflictHint, Message, MessageBody, SnapshotChunk, SnapshotOutcome};
 pub use node::Node;
 pub use options::{Backtracking, Options, TimerRange};
+pub use overwrite::NodeState;
 pub use persistence::{DiskWrite, DurableState, HardState, LogSuffix, SnapshotWrite};
 pub use role::{
     CatchUp, CatchUpStatus, FollowerProgress, FollowerRead, LeaderState, LeadershipTransfer, Lease,

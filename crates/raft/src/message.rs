@@ -141,6 +141,8 @@ pub enum MessageBody {
         /// request's term.
         index: Option<Index>,
     },
+    /// A message of a type that another implementation has added. A node takes only its term from it (§5.1).
+    Other,
 }
 
 fn is_zero(round: &HeartbeatRound) -> bool {
@@ -206,7 +208,8 @@ impl Message {
             | MessageBody::PreVoteReply { .. }
             | MessageBody::AppendEntriesReply { .. }
             | MessageBody::InstallSnapshotReply { .. }
-            | MessageBody::ReadIndexReply { .. } => false,
+            | MessageBody::ReadIndexReply { .. }
+            | MessageBody::Other => false,
         }
     }
 }

@@ -434,6 +434,7 @@ impl Node {
             MessageBody::ReadIndexReply { asked, read, index } => {
                 self.handle_read_index_reply(asked, read, index, step)
             }
+            MessageBody::Other => {}
         }
     }
 

@@ -11,6 +11,7 @@ pub(crate) mod client;
 mod disk;
 mod event;
 mod fault_schedule;
+pub mod guest_values;
 mod ids;
 mod initial_disk;
 mod link_failure_presets;

@@ -115,6 +115,7 @@ format-message = { $kind ->
     [more] needs next chunk of the snapshot up to { $detail }
     [timeoutNow] TimeoutNow, term { $detail }
     [readIndex] ReadIndex, term { $detail }
+    [other] other message
    *[readIndexReply] ReadIndex reply, term { $detail }
 }
 format-role = { $role ->

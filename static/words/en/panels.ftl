@@ -1051,6 +1051,7 @@ panel-message = { $kind ->
     [ReadIndex] ReadIndex request
     [read-index] ReadIndex reply
     [read-index-refused] ReadIndex rejected
+    [other] Other message
     [request] Client request
    *[response] Reply to client
 }

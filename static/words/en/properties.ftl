@@ -381,6 +381,7 @@ goal-message = { $kind ->
     [installSnapshotReply] { $from }'s InstallSnapshot reply to { $to } (term { $term })
     [timeoutNow] { $from }'s TimeoutNow to { $to } (term { $term })
     [readIndex] { $from }'s ReadIndex request to { $to } (term { $term })
+    [other] { $from }'s message to { $to } (term { $term })
    *[readIndexReply] { $from }'s ReadIndex reply to { $to } (term { $term })
 }
 

@@ -102,6 +102,7 @@ format-message = { $kind ->
     [more] 需要快照（到 { $detail } 为止）的下一部分
     [timeoutNow] TimeoutNow，任期 { $detail }
     [readIndex] ReadIndex，任期 { $detail }
+    [other] 其他消息
    *[readIndexReply] ReadIndex 的回复，任期 { $detail }
 }
 format-role = { $role ->

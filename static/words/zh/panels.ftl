@@ -935,6 +935,7 @@ panel-message = { $kind ->
     [ReadIndex] ReadIndex 请求
     [read-index] ReadIndex 回复
     [read-index-refused] 拒绝 ReadIndex
+    [other] 其他消息
     [request] 客户端请求
    *[response] 给客户端的答复
 }

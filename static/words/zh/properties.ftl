@@ -329,6 +329,7 @@ goal-message = { $kind ->
     [installSnapshotReply] { $from } 发给 { $to } 的 InstallSnapshot 回复（任期 { $term }）
     [timeoutNow] { $from } 发给 { $to } 的 TimeoutNow（任期 { $term }）
     [readIndex] { $from } 发给 { $to } 的 ReadIndex 请求（任期 { $term }）
+    [other] { $from } 发给 { $to } 的消息（任期 { $term }）
    *[readIndexReply] { $from } 发给 { $to } 的 ReadIndex 回复（任期 { $term }）
 }
 

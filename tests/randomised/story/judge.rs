@@ -195,7 +195,7 @@ impl Judge<'_> {
     pub fn find_omission(&self, text: &str) -> Option<&'static str> {
         let event = self.round.last();
         let world = self.run.world();
-        let is_built_in = event.source() == ServerImplementationKind::BuiltIn;
+        let is_built_in = event.source == ServerImplementationKind::BuiltIn;
         if is_built_in && text.contains("succeeded") && find_crashed_sender(event, self.run).is_some() {
             return (!text.contains("before it crashed")).then_some("the sender's crash");
         }

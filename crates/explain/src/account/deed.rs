@@ -96,7 +96,7 @@ impl Deed {
             return Some(Deed::Finishes);
         }
         let change = event.change.as_ref()?;
-        if event.source() == ServerImplementationKind::BlackBox {
+        if event.source == ServerImplementationKind::BlackBox {
             return read_role(event, change).or_else(|| read_rest(change));
         }
         let deed = read_role(event, change).or_else(|| read_request(event, find_message(event)?, change));
@@ -164,7 +164,7 @@ fn read_role(event: &Event, ServerStateChange { before, after, .. }: &ServerStat
 fn read_request(event: &Event, message: &Message, change: &ServerStateChange) -> Option<Deed> {
     let ServerStateChange { before, after, .. } = change;
     let Message { from, term, .. } = *message;
-    let is_built_in = event.source() == ServerImplementationKind::BuiltIn;
+    let is_built_in = event.source == ServerImplementationKind::BuiltIn;
     let ballot = |term, is_pre_vote, denial| {
         let steps_down = before.role == RoleName::Leader && after.role != RoleName::Leader;
         Some(Deed::Votes(Ballot { candidate: from, term, is_pre_vote, denial, steps_down }))

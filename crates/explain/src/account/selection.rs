@@ -135,7 +135,7 @@ impl Selector {
         Some(match own.leader {
             _ if self.is_sound && self.cluster.is_split(own.term) => TimeoutCause::SplitVote(own.term),
             _ if action.is_some() => TimeoutCause::ByHand,
-            _ if timeout.source() != ServerImplementationKind::BuiltIn || !self.is_sound => {
+            _ if timeout.source != ServerImplementationKind::BuiltIn || !self.is_sound => {
                 TimeoutCause::Unknown
             }
             _ if self.cluster.is_removed(server) => TimeoutCause::Removed,

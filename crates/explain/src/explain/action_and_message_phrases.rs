@@ -5,8 +5,8 @@ use super::formatting::{format_command, format_entry_range, format_request, memb
 use super::sentence_builder::{EventSentenceBuilder, begin_sentence};
 use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::raft::{
-    ConfigChange, Configuration, Entries, Index, Message, MessageBody, RaftOrUnknownMessage, ReadMode, Rules,
-    ServerId, ServerSet, Timer,
+    ConfigChange, Configuration, Entries, Index, Message, MessageBody, ReadMode, Rules, ServerId, ServerSet,
+    Timer,
 };
 use crate::sim::options::{OptionFieldAccessor, OptionSpec};
 use crate::sim::{Action, CutLinks, DropReason, PacketContent, PacketName, ScheduledFaultKind, SimOptions};
@@ -279,7 +279,7 @@ fn message_phrase(message: &Message) -> LocalizedText {
         MessageBody::InstallSnapshotReply { .. } => ("installSnapshotReply", message.term),
         MessageBody::TimeoutNow => ("timeoutNow", message.term),
         MessageBody::ReadIndex { .. } => ("readIndex", message.term),
-        _ if message.protocol() == RaftOrUnknownMessage::Unknown => ("unknown", message.term),
+        MessageBody::Other => ("unknown", message.term),
         MessageBody::ReadIndexReply { .. } => ("readIndexReply", message.term),
     };
     say!("deed-message", kind, term)

@@ -168,6 +168,8 @@ fn describe_delivery(
         MessageBody::PreVoteReply { asked, granted } => {
             votes::describe_pre_vote_reply(event, message, *asked, *granted, scene)
         }
+        // The steps of guests are told before this, and so are their own messages.
+        MessageBody::Other => begin_sentence(EventCategory::Replication, &[], say!("event-bare")),
         MessageBody::TimeoutNow => votes::describe_timeout_now(event, message, scene),
         MessageBody::ReadIndex { .. } => client::describe_read_index_request(event, message),
         MessageBody::ReadIndexReply { asked, index, .. } => {

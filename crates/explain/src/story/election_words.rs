@@ -43,7 +43,7 @@ pub(super) fn describe_campaign(prompt: Prompt, event: &Event) -> Option<Vec<Loc
     let server = event.server?;
     let term = event.change.as_ref()?.after.term;
     match prompt {
-        _ if event.source() != ServerImplementationKind::BuiltIn => describe_guest_role(event),
+        _ if event.source != ServerImplementationKind::BuiltIn => describe_guest_role(event),
         Prompt::PreVotes => Some(vec![say!("story-has-pre-votes", server, term)]),
         Prompt::Transfer => Some(vec![say!("story-takes-over", server, term)]),
         Prompt::Timeout | Prompt::Other => None,
@@ -110,7 +110,7 @@ pub(super) fn describe_yielding(event: &Event, own: &EventSentence) -> Option<Ve
 
 /// Describes a guest's new role. The sentence of a built-in server has its reason too.
 pub(super) fn describe_guest_role(event: &Event) -> Option<Vec<LocalizedText>> {
-    if event.source() == ServerImplementationKind::BuiltIn {
+    if event.source == ServerImplementationKind::BuiltIn {
         return None;
     }
     let ServerStateChange { before, after, .. } = event.change.as_ref()?;

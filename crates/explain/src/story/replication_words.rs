@@ -66,7 +66,7 @@ pub(super) fn describe(
     }
     let sender = round.last().causes[0].and_then(|id| names.scene.event(id));
     let is_resent = sender.is_some_and(|it| {
-        matches!(it.what, EventKind::Fired { .. }) && it.source() == ServerImplementationKind::BuiltIn
+        matches!(it.what, EventKind::Fired { .. }) && it.source == ServerImplementationKind::BuiltIn
     });
     if stored.is_some() && is_resent && describe_crashed_sender(round.last(), names.scene).is_none() {
         words.push(say!("story-resends", leader));
@@ -119,7 +119,7 @@ fn join_role(lost_role: Option<RoleName>, round: &Round, does: LocalizedText) ->
 
 /// Describes a guest's new entry, or the next step of a membership change.
 pub(super) fn describe_append((from, index): Span, names: EntryNames) -> Option<Vec<LocalizedText>> {
-    if names.event.source() == ServerImplementationKind::BuiltIn {
+    if names.event.source == ServerImplementationKind::BuiltIn {
         return Some(vec![describe_next_configuration(names)?]);
     }
     let command = name_command(written_entry(names.event, index)?.1?)?;
@@ -147,7 +147,7 @@ pub(super) fn describe_commit(
     let ServerStateChange { before, after, .. } = names.event.change.as_ref()?;
     let first = names.find_committed(from);
     let command = first.as_ref().filter(|_| from == to).and_then(|it| name_command(op_of(&it.payload)?));
-    if names.event.source() != ServerImplementationKind::BuiltIn {
+    if names.event.source != ServerImplementationKind::BuiltIn {
         let entries = command.map_or(names.committed((from, to)), |command| {
             say!("event-command-at", command, index = to).into()
         });

@@ -121,7 +121,7 @@ impl Proof {
 
     fn read(run: &Run, index: Index, term: Term, start: Option<&Event>) -> Option<Proof> {
         // A guest does not report what it counted. Without Log Matching, an index and a term name no single entry.
-        if run.events().iter().any(|event| event.source() != ServerImplementationKind::BuiltIn)
+        if run.events().iter().any(|event| event.source != ServerImplementationKind::BuiltIn)
             || run.violations().iter().any(|it| it.property == Property::LogMatching)
         {
             return None;

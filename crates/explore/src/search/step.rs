@@ -136,6 +136,7 @@ fn describe_message(message: &Message) -> LocalizedText {
         MessageBody::TimeoutNow => "timeoutNow",
         MessageBody::ReadIndex { .. } => "readIndex",
         MessageBody::ReadIndexReply { .. } => "readIndexReply",
+        MessageBody::Other => "other",
     };
     say!("goal-message", kind, from = *from, to = *to, term = *term)
 }

@@ -50,6 +50,7 @@ pub(super) fn message_label(content: &PacketContent) -> LocalizedText {
         MessageBody::TimeoutNow => ("timeoutNow", message.term.into()),
         MessageBody::ReadIndex { .. } => ("readIndex", message.term.into()),
         MessageBody::ReadIndexReply { .. } => ("readIndexReply", message.term.into()),
+        MessageBody::Other => ("other", message.term.into()),
     };
     say!("format-message", kind, detail)
 }

@@ -44,6 +44,9 @@ enum TraceMessageBody<'a> {
         read: ReadId,
         index: Option<Index>,
     },
+    Other {
+        term: Term,
+    },
     RequestVoteReply {
         term: Term,
         asked: Term,
@@ -170,6 +173,7 @@ fn convert_body(term: Term, body: &MessageBody) -> TraceMessageBody<'_> {
                 round: *round,
             }
         }
+        MessageBody::Other => TraceMessageBody::Other { term },
         &MessageBody::ReadIndex { read } => TraceMessageBody::ReadIndex { term, read },
         &MessageBody::ReadIndexReply { asked, read, index } => {
             TraceMessageBody::ReadIndexReply { term, asked, read, index }

@@ -18,9 +18,7 @@ use crate::protocol::server_step_record::{
     DeclaredExtensions, ELECTION, GuestHandshake, GuestInput, GuestMessage, GuestStep, ReportedState, suffix,
 };
 use crate::protocol::used_names::UsedNames;
-use crate::raft::{
-    self, DiskWrite, DurableState, Index, Message, MessageBody, RaftOrUnknownMessage, ServerId, WriteToken,
-};
+use crate::raft::{self, DiskWrite, DurableState, Index, Message, MessageBody, ServerId, WriteToken};
 use crate::replay::replay_probe::ReplayProbe;
 use crate::replay::step_replay::{InputLog, ShownStep, StepLines};
 use crate::sim::guest_server_interface::{GuestStepInput, GuestStepResult};
@@ -376,8 +374,7 @@ impl JsonProtocolGuestHost {
 
         // Unless it is late, a reply was sent in the event in which its request arrived.
         let request = request.as_ref().or(event.causes[0].and_then(|cause| self.requests.get(&cause)));
-        if let Some(request) =
-            request.filter(|_| !message.is_request() && message.protocol() == RaftOrUnknownMessage::Raft)
+        if let Some(request) = request.filter(|_| !message.is_request() && message.body != MessageBody::Other)
         {
             Arc::make_mut(&mut json)["request"] = Value::clone(request);
         }

@@ -3,22 +3,21 @@
 
 use crate::judge::ServerObservations;
 use crate::protocol::server_step_record::{ELECTION, GuestEffect, GuestStep, ReportedState};
-use crate::raft::{self, DurableState, GuestTimer, Index, ServerId, Timer, TimerRange};
+use crate::raft::{self, DurableState, Index, ServerId, Timer, TimerRange};
 use crate::sim::guest_server_interface::GuestStepResult;
+use crate::sim::guest_values::CUSTOM_TIMER;
 use crate::sim::within;
 use crate::verdict_text::say;
 use std::collections::BTreeMap;
 
 /// How many timers of a server may run at once.
 const TIMERS_MAX: usize = 100;
-/// The world has only a few timers. This one stands for the earliest of those that the guest has named itself.
-const SHARED: Timer = GuestTimer::Custom.to_timer();
 
 fn world_timer(name: &str) -> Timer {
     match name {
-        ELECTION => GuestTimer::Election.to_timer(),
-        "heartbeat" => GuestTimer::Heartbeat.to_timer(),
-        _ => SHARED,
+        ELECTION => Timer::Election,
+        "heartbeat" => Timer::Heartbeat,
+        _ => CUSTOM_TIMER,
     }
 }
 
@@ -97,13 +96,13 @@ impl GuestServerState {
         draw: impl Fn(u64) -> u64,
     ) -> Result<Vec<raft::Effect>, String> {
         let mut effects = Vec::new();
-        let mut shared_changes = step.timer().is_some_and(|name| world_timer(name) == SHARED);
+        let mut shared_changes = step.timer().is_some_and(|name| world_timer(name) == CUSTOM_TIMER);
         for (nth, effect) in (0..).zip(&step.effects) {
             match effect {
                 GuestEffect::Apply(index) => {
                     effects.push(raft::Effect::Apply(*index.min(&self.state.log.last_index())));
                 }
-                GuestEffect::SetTimer(name, range) if world_timer(name) == SHARED => {
+                GuestEffect::SetTimer(name, range) if world_timer(name) == CUSTOM_TIMER => {
                     self.timers
                         .insert(name.clone(), step.at_us + within(draw(nth), range.min_us, range.max_us));
                     shared_changes = true;
@@ -115,7 +114,7 @@ impl GuestServerState {
                 GuestEffect::CancelTimer(name) => {
                     self.timers.remove(name);
                     match world_timer(name) {
-                        SHARED => shared_changes = true,
+                        CUSTOM_TIMER => shared_changes = true,
                         timer => effects.push(raft::Effect::CancelTimer(timer)),
                     }
                 }
@@ -131,9 +130,12 @@ impl GuestServerState {
     }
 
     fn shared_timer(&self, at_us: u64) -> raft::Effect {
-        self.earliest(|timer| timer == SHARED).map_or(raft::Effect::CancelTimer(SHARED), |(_, due_us)| {
-            let length_us = due_us.saturating_sub(at_us).max(1);
-            raft::Effect::SetTimer(SHARED, TimerRange { min_us: length_us, max_us: length_us })
-        })
+        self.earliest(|timer| timer == CUSTOM_TIMER).map_or(
+            raft::Effect::CancelTimer(CUSTOM_TIMER),
+            |(_, due_us)| {
+                let length_us = due_us.saturating_sub(at_us).max(1);
+                raft::Effect::SetTimer(CUSTOM_TIMER, TimerRange { min_us: length_us, max_us: length_us })
+            },
+        )
     }
 }

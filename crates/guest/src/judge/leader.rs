@@ -7,9 +7,7 @@ use crate::i18n::all;
 use crate::protocol::server_step_record::{
     GuestEffect, GuestInput, GuestMessage, ReportedState, common_prefix,
 };
-use crate::raft::{
-    AppendOutcome, Entry, Index, Message, MessageBody, Payload, RaftOrUnknownMessage, RoleName, ServerId,
-};
+use crate::raft::{AppendOutcome, Entry, Index, Message, MessageBody, Payload, RoleName, ServerId};
 use crate::stages_and_checks::{JudgeCheck, LineFocus, MistakeConsequence};
 use crate::transcript_text::{role, terms};
 use crate::verdict_text::{say, with_hint};
@@ -368,7 +366,7 @@ impl GuestStepChecker<'_> {
 
         let sender = if is_earlier && mail.message.is_request() { before } else { after };
         let is_as_then = mail.earlier.as_ref().is_some_and(|request| request.term == *term);
-        if *term != sender.term && !is_as_then && mail.message.protocol() == RaftOrUnknownMessage::Raft {
+        if *term != sender.term && !is_as_then && mail.message.body != MessageBody::Other {
             let message = say!(
                 "verdict-sent-wrong-term",
                 server = self.me,

@@ -428,7 +428,7 @@ impl ProtocolCodec {
                 return Err("the receiver isn't waiting for a reply to such a request".into());
             }
             // In term 0, it means nothing to our servers.
-            _ => return Ok((Term(0), MessageBody::UNKNOWN)),
+            _ => return Ok((Term(0), MessageBody::Other)),
         };
         Ok((term("term")?, body))
     }

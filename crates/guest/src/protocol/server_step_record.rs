@@ -3,8 +3,8 @@
 use super::field_naming::FieldNaming;
 use super::used_names::UsedNames;
 use crate::raft::{
-    DurableState, HardState, Index, Log, LogSuffix, Message, MessageBody, Payload, RaftOrUnknownMessage,
-    RoleName, ServerId, Term, TimerRange,
+    DurableState, HardState, Index, Log, LogSuffix, Message, MessageBody, Payload, RoleName, ServerId, Term,
+    TimerRange,
 };
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -170,9 +170,7 @@ impl GuestStep {
     /// The replies to the request of this step.
     pub fn replies(&self) -> impl Iterator<Item = &GuestMessage> {
         self.sent().filter(|mail| {
-            !mail.message.is_request()
-                && mail.message.protocol() == RaftOrUnknownMessage::Raft
-                && mail.earlier.is_none()
+            !mail.message.is_request() && mail.message.body != MessageBody::Other && mail.earlier.is_none()
         })
     }
 

@@ -6,7 +6,8 @@ use super::segmented_vec::SegmentedVec;
 use super::server_before_and_after::ServerBeforeAndAfter;
 use super::violation::{self, same_payload};
 use crate::i18n::say;
-use crate::raft::{Entry, GuestEntryTerm, Index, MAX_SERVERS, ServerId};
+use crate::raft::{Entry, Index, MAX_SERVERS, ServerId};
+use crate::sim::guest_values::UNKNOWN_TERM;
 use crate::sim::{Digest, EventId};
 
 /// Remembers the first entry applied at each index, and a digest of each snapshot.
@@ -109,8 +110,7 @@ impl FirstAppliedEntry {
         let (one, other) = (first.term, entry.term);
         let finding = |sentence| ViolationDraft::new([*by, id], sentence).at(index).caused_by([*event]);
 
-        // Term 0 marks an entry of a black-box server, whose terms are unknown.
-        if GuestEntryTerm::of(one) == GuestEntryTerm::Unknown {
+        if one == UNKNOWN_TERM {
             return finding(say!(
                 "property-applied-other-command",
                 index,

@@ -40,8 +40,11 @@ pub struct Event {
     pub sent: SentPackets,
     /// How many messages wait for the disk because of this event.
     pub waiting: u32,
-    /// The disk write that began in this event. A guest's step has a reserved token here instead.
+    /// The disk write that began in this event.
     pub wrote: Option<WriteToken>,
+    /// Whose code took the step.
+    #[serde(skip)]
+    pub source: ServerImplementationKind,
     /// The client request that ended in this event.
     pub finished: Option<Box<FinishedRequest>>,
     /// If the event cut or repaired links, all links that are now cut.
@@ -53,8 +56,6 @@ pub struct Event {
 }
 
 /// Whose code took a step.
-///
-/// [`Event`] is released and cannot gain a field, so this is stored as a reserved token in [`Event::wrote`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ServerImplementationKind {
     /// The simulator, or our own Raft.
@@ -65,31 +66,7 @@ pub enum ServerImplementationKind {
     BlackBox,
 }
 
-/// Marks a guest's step. Our own nodes never use this token.
-const GUEST_TOKEN: WriteToken = WriteToken(0);
-/// Marks a black box's step. No run is long enough to reach this token.
-const BLACK_BOX_TOKEN: WriteToken = WriteToken(u32::MAX as u64);
-
 impl Event {
-    /// Returns whose code took this step.
-    #[must_use]
-    pub fn source(&self) -> ServerImplementationKind {
-        match self.wrote {
-            Some(GUEST_TOKEN) => ServerImplementationKind::Guest,
-            Some(BLACK_BOX_TOKEN) => ServerImplementationKind::BlackBox,
-            _ => ServerImplementationKind::BuiltIn,
-        }
-    }
-
-    /// Marks a new event with the code that takes its step.
-    pub(super) fn set_source(&mut self, source: ServerImplementationKind) {
-        self.wrote = match source {
-            ServerImplementationKind::BuiltIn => None,
-            ServerImplementationKind::Guest => Some(GUEST_TOKEN),
-            ServerImplementationKind::BlackBox => Some(BLACK_BOX_TOKEN),
-        };
-    }
-
     /// Creates an event that has no effects yet.
     #[inline]
     pub(super) fn new(
@@ -111,6 +88,7 @@ impl Event {
             sent: SentPackets::default(),
             waiting: 0,
             wrote: None,
+            source: ServerImplementationKind::BuiltIn,
             finished: None,
             cuts: None,
             old_options: None,

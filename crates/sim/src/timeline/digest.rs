@@ -154,6 +154,8 @@ fn digest_message(digest: &mut Digest, message: &Message) {
             end(digest, *asked, index.unwrap_or_default());
             digest.word(read.0);
         }
+        // Stored digests have these words for it: those of a ReadIndex reply that no node has asked for.
+        MessageBody::Other => [31 << 1, 0, 0, u64::MAX].into_iter().for_each(|word| digest.word(word)),
         MessageBody::AppendEntries { prev_index, prev_term, entries, leader_commit, round } => {
             digest_round(digest, *round);
             digest.word(23);

@@ -16,6 +16,7 @@ use crate::raft::{
     SnapshotWrite, Term, Timer, TimerRange, WriteToken,
 };
 use crate::sim::guest_server_interface::{GuestDriver, GuestStepInput, GuestStepResult};
+use crate::sim::guest_values;
 use crate::sim::{EventId, Setup, World, notation};
 use std::fmt::Write as _;
 use std::sync::Arc;
@@ -233,7 +234,7 @@ impl GuestStepReader {
                     round,
                 }
             }
-            7 => MessageBody::guest_snapshot(Index(a), Term(b)),
+            7 => guest_values::create_install_snapshot(Index(a), Term(b)),
             8 => {
                 let outcome = if c == 1 { SnapshotOutcome::Installed } else { SnapshotOutcome::Stale };
                 MessageBody::InstallSnapshotReply {
@@ -244,7 +245,7 @@ impl GuestStepReader {
                     round,
                 }
             }
-            _ => MessageBody::UNKNOWN,
+            _ => MessageBody::Other,
         })
     }
 
@@ -271,7 +272,11 @@ impl GuestStepReader {
     }
 
     fn snapshot(&mut self) -> Option<Arc<Snapshot>> {
-        Some(Arc::new(Snapshot::of_guest(Index(self.number()?), Term(self.number()?), Configuration::NOBODY)))
+        Some(guest_values::create_snapshot(
+            Index(self.number()?),
+            Term(self.number()?),
+            Configuration::NOBODY,
+        ))
     }
 
     fn disk_write(&mut self, snapshot: Option<Arc<Snapshot>>) -> Option<Effect> {

@@ -7,13 +7,13 @@ use crate::explain::formatting::format_entry_range;
 use crate::explain::sentence_builder::{EventSentenceBuilder, begin_sentence};
 use crate::explain::sentence_claims::{RoleChangeCause, SentenceClaim};
 use crate::i18n::say;
-use crate::raft::{Index, RaftOrUnknownMessage, RoleName, Timer};
+use crate::raft::{Index, MessageBody, RoleName, Timer};
 use crate::sim::{Action, Event, EventKind, PacketContent, ServerImplementationKind, ServerSummary};
 
 /// Describes a guest's step, or the delivery of a guest's custom message. `None` for other events.
 pub(crate) fn describe_step(event: &Event) -> Option<EventSentenceBuilder> {
-    let is_unknown = matches!(&event.what, EventKind::Delivered { content: PacketContent::Raft(it), .. } if it.protocol() == RaftOrUnknownMessage::Unknown);
-    (event.source() != ServerImplementationKind::BuiltIn || is_unknown)
+    let is_unknown = matches!(&event.what, EventKind::Delivered { content: PacketContent::Raft(it), .. } if it.body == MessageBody::Other);
+    (event.source != ServerImplementationKind::BuiltIn || is_unknown)
         .then(|| describe_changes(event))
         .flatten()
 }
@@ -42,7 +42,7 @@ fn describe_changes(event: &Event) -> Option<EventSentenceBuilder> {
     };
 
     // A `Role` claim makes this a key event. The cause is inferred from the transitions of Figure 4.
-    let is_black_box = event.source() == ServerImplementationKind::BlackBox;
+    let is_black_box = event.source == ServerImplementationKind::BlackBox;
     let because = match (role, role != before.role, term > before.term) {
         (RoleName::Follower, ..) if is_black_box => None,
         (RoleName::Candidate, _, true) => Some(RoleChangeCause::Timeout),

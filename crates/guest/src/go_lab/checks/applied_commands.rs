@@ -4,7 +4,8 @@ use crate::go_lab::protocol::command_conversion::{command_payload, empty_disk, u
 use crate::go_lab::protocol::kit_protocol::ApplyMessage;
 use crate::i18n::LocalizedText;
 use crate::judge::GuestTestFinding;
-use crate::raft::{Entry, GuestEntryTerm, Index, Log, ServerId};
+use crate::raft::{Entry, Index, Log, ServerId};
+use crate::sim::guest_values::UNKNOWN_TERM;
 use crate::stages_and_checks::JudgeCheck;
 use crate::verdict_text::say;
 
@@ -34,7 +35,7 @@ fn describe(command: Option<u64>) -> LocalizedText {
 }
 
 fn to_entry(command: Option<u64>) -> Entry {
-    Entry { term: GuestEntryTerm::Unknown.to_term(), payload: command_payload(command) }
+    Entry { term: UNKNOWN_TERM, payload: command_payload(command) }
 }
 
 impl AppliedCommandsChecker {

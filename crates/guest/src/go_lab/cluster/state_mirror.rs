@@ -1,9 +1,7 @@
 //! Works out the changes that bring the simulator's copy of a Go server's log and disk up to date.
 
-use crate::raft::{
-    DiskWrite, DurableState, Effect, Index, Log, LogSuffix, Snapshot, SnapshotWrite, WriteToken,
-};
-use std::sync::Arc;
+use crate::raft::{DiskWrite, DurableState, Effect, Index, Log, LogSuffix, SnapshotWrite, WriteToken};
+use crate::sim::guest_values::compact_log;
 
 /// The changes to one log: first a new snapshot, and then new entries.
 pub struct MirroredLogChange {
@@ -17,8 +15,7 @@ pub fn compare_logs(copy: &Log, whole: &Log, base: Index) -> MirroredLogChange {
     let mut snapshot = None;
     if base != copy.base_index() {
         let term = whole.term_at(base).unwrap_or_default();
-        let write = copy.compact_for_guest(Arc::new(Snapshot::of_guest(base, term, *copy.configuration())));
-        snapshot = Some(write);
+        snapshot = Some(compact_log(&mut copy, base, term));
     }
 
     let last = copy.last_index().max(whole.last_index());

@@ -3,9 +3,7 @@
 use crate::go_lab::protocol::command_conversion::{empty_disk, read_entry, unsigned};
 use crate::go_lab::protocol::kit_protocol::GoStateFieldsUpdate;
 use crate::protocol::server_step_record::ReportedState;
-use crate::raft::{
-    DurableState, HardState, Index, Log, Message, MessageBody, RaftOrUnknownMessage, RoleName, ServerId, Term,
-};
+use crate::raft::{DurableState, HardState, Index, Log, Message, MessageBody, RoleName, ServerId, Term};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The Raft fields of a Go server's memory or disk, as last reported.
@@ -121,9 +119,8 @@ impl ObservedVotesAndLeaders {
         before: Term,
         received: Option<&Message>,
     ) -> bool {
-        let is_told = received.is_some_and(|message| {
-            message.term == memory.term() && message.protocol() == RaftOrUnknownMessage::Raft
-        });
+        let is_told = received
+            .is_some_and(|message| message.term == memory.term() && message.body != MessageBody::Other);
         memory.term() > before && !is_told && memory.vote() == Some(server)
     }
 }

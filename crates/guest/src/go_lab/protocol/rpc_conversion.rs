@@ -6,6 +6,7 @@ use crate::protocol::server_step_record::GuestMessage;
 use crate::raft::{
     AppendOutcome, HeartbeatRound, Index, Message, MessageBody, ServerId, SnapshotOutcome, Term,
 };
+use crate::sim::guest_values::create_install_snapshot;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 use std::sync::Arc;
@@ -59,7 +60,7 @@ impl SentRpcMessage {
         let is_flagged = request.map_or(flags, |request| request.is_flagged);
         let term = read_number(&fields, "term").map(Term);
         let body = match request {
-            _ if is_flagged => Ok(MessageBody::UNKNOWN),
+            _ if is_flagged => Ok(MessageBody::Other),
             Some(request) => term.and_then(|term| read_reply(&fields, term, &request.mail.message)),
             None => term.and_then(|_| read_request(&fields, kind)),
         };
@@ -68,7 +69,7 @@ impl SentRpcMessage {
             if body.as_ref().is_ok_and(|_| !is_flagged) { format!("{kind:?}") } else { method.clone() };
         fields.insert("type".into(), (name + if request.is_some() { "Reply" } else { "" }).into());
         let missing = body.as_ref().err().copied();
-        let body = body.unwrap_or(MessageBody::UNKNOWN);
+        let body = body.unwrap_or(MessageBody::Other);
         let message = Message { from, to, term: term.unwrap_or(own_term), body };
         SentRpcMessage {
             id,
@@ -145,7 +146,7 @@ fn read_request(fields: &PaperFields, kind: PaperRpcKind) -> FieldResult<Message
         PaperRpcKind::AppendEntries => read_append_request(fields),
         PaperRpcKind::InstallSnapshot => {
             let (last_index, last_term) = read_log_position(fields, "lastIncludedIndex", "lastIncludedTerm")?;
-            Ok(MessageBody::guest_snapshot(last_index, last_term))
+            Ok(create_install_snapshot(last_index, last_term))
         }
     }
 }
@@ -188,6 +189,6 @@ fn read_reply(fields: &PaperFields, term: Term, request: &Message) -> FieldResul
             let outcome = if term > asked { SnapshotOutcome::Stale } else { SnapshotOutcome::Installed };
             MessageBody::InstallSnapshotReply { asked, last_index, offset: 0, outcome, round }
         }
-        _ => MessageBody::UNKNOWN,
+        _ => MessageBody::Other,
     })
 }

@@ -566,6 +566,10 @@ fn raft_glyph(body: &MessageBody, term: Term, width: f64) -> MessageGlyph {
         MessageBody::TimeoutNow => request("timeoutNow"),
         MessageBody::ReadIndex { .. } => request("readIndex"),
         MessageBody::ReadIndexReply { index, .. } => reply(index.is_some(), "yes"),
+        // Its term may be unknown, so it gets no colour.
+        MessageBody::Other => {
+            MessageGlyph { shape: MessageShape::Request, label: MessageLabel::None, term: None }
+        }
     }
 }
 

@@ -6,10 +6,11 @@ use super::{EventDraft, World, WorldObserver};
 use crate::i18n::{LocalizedText, say};
 use crate::kv::KvCommand;
 use crate::raft::{
-    DiskWrite, DurableState, Effect, FollowerProgress, Index, Input, LeaderState, Log, LogSuffix, Payload,
-    ReplicationMode, Role, RoleName, ServerId, ServerSet, Snapshot, SnapshotWrite,
+    DiskWrite, DurableState, Effect, FollowerProgress, Index, Input, LeaderState, Log, LogSuffix, NodeState,
+    Payload, ReplicationMode, Role, RoleName, ServerId, ServerSet, Snapshot, SnapshotWrite,
 };
 use crate::sim::event::ServerImplementationKind;
+use crate::sim::guest_values::compact_log;
 use crate::sim::ids::ClientId;
 use crate::sim::server::ProposedRequest;
 use std::sync::Arc;
@@ -75,11 +76,11 @@ impl World {
         };
         let report = self.guests.as_ref().and_then(|guests| guests.step(&call));
         if let Some(event) = &mut self.current_event {
-            event.set_source(if self.is_black_box {
+            event.source = if self.is_black_box {
                 ServerImplementationKind::BlackBox
             } else {
                 ServerImplementationKind::Guest
-            });
+            };
         }
 
         let Some(report) = report.filter(|report| self.can_carry_out(id, report)) else {
@@ -87,9 +88,7 @@ impl World {
             return self.reschedule(id.slot());
         };
 
-        let replaced_from = self.mirror_snapshot(id, &report);
-        draft.log_from = replaced_from.or(report.log.as_ref().map(|suffix| suffix.from));
-        self.mirror(id, &report);
+        draft.log_from = self.mirror(id, &report);
 
         let may_append_later = self.guests_may_append_later && report.role == RoleName::Leader;
         if let Input::Proposed(payloads) = input {
@@ -133,7 +132,7 @@ impl World {
             let mut log = log.clone();
             if let Some(snapshot) = snapshot {
                 (snapshot.index <= longest).then_some(())?;
-                log.compact_for_guest(Arc::clone(snapshot));
+                compact_log(&mut log, snapshot.index, snapshot.term);
             }
             match suffix {
                 None => Some(log.last_index()),
@@ -162,18 +161,10 @@ impl World {
             && report.effects.iter().all(is_possible)
     }
 
-    /// Compacts the guest's log if it reports a snapshot. Returns the index after that if the log is discarded.
-    fn mirror_snapshot(&mut self, id: ServerId, report: &GuestStepResult) -> Option<Index> {
+    /// Copies a guest's state into its node and its disk. Returns the first index at which its log has changed.
+    fn mirror(&mut self, id: ServerId, report: &GuestStepResult) -> Option<Index> {
         let server = &mut self.servers[id.slot()];
-        let snapshot = with_configuration(find_snapshot(report)?, server.node.log());
-        server.applied = server.applied.max(snapshot.index);
-        let write = server.node.copy_guest_snapshot(&snapshot);
-        (!write.keep).then_some(snapshot.index.next())
-    }
-
-    fn mirror(&mut self, id: ServerId, report: &GuestStepResult) {
-        let server = &mut self.servers[id.slot()];
-        let mut applied = Index(0);
+        let mut applied = server.node.applied();
         for effect in &report.effects {
             match effect {
                 Effect::Persist(write) => write_disk(&mut server.disk.durable, write),
@@ -183,21 +174,45 @@ impl World {
         }
 
         let mut log = server.node.log().clone();
+        let mut snapshot = server.node.snapshot().cloned();
+        let mut commit = server.node.commit().max(report.commit);
+        let mut replaced_from = None;
+        if let Some(reported) = find_snapshot(report) {
+            let write = compact_log(&mut log, reported.index, reported.term);
+            replaced_from = (!write.keep).then_some(reported.index.next());
+            // Index 0 means that the guest has no snapshot.
+            snapshot = Some(write.snapshot).filter(|it| it.index > Index(0));
+            commit = commit.max(reported.index);
+            applied = applied.max(reported.index);
+            server.applied = server.applied.max(reported.index);
+        }
         if let Some(suffix) = &report.log {
             log.truncate_after(suffix.from.prev());
             log.extend(&suffix.entries);
         }
 
-        let role = role(report, &log);
-        server.node.copy_guest_state(
-            report.hard,
-            role,
+        // Checks and pictures assume that both indexes stay within the log, and otherwise never decrease.
+        server.node.overwrite(NodeState {
+            hard: report.hard,
+            commit: commit.min(log.last_index()),
+            applied: applied.min(log.last_index()),
+            durable_index: find_durable_index(&log, &server.disk.durable.log),
+            role: role(report, &log),
+            snapshot,
             log,
-            report.commit,
-            applied,
-            &server.disk.durable.log,
-        );
+        });
+        replaced_from.or(report.log.as_ref().map(|suffix| suffix.from))
     }
+}
+
+/// Returns the last index at which a guest's log and its disk have the same entry.
+fn find_durable_index(log: &Log, disk: &Log) -> Index {
+    let mut durable = log.last_index().min(disk.last_index());
+    let compacted = log.base_index().max(disk.base_index());
+    while durable > compacted && log.get(durable) != disk.get(durable) {
+        durable = durable.prev();
+    }
+    durable
 }
 
 fn find_snapshot(report: &GuestStepResult) -> Option<&Arc<Snapshot>> {
@@ -207,15 +222,10 @@ fn find_snapshot(report: &GuestStepResult) -> Option<&Arc<Snapshot>> {
     })
 }
 
-/// A guest's cluster never changes, so its snapshots are recorded without their configuration.
-fn with_configuration(snapshot: &Snapshot, log: &Log) -> Arc<Snapshot> {
-    Arc::new(Snapshot::of_guest(snapshot.index, snapshot.term, *log.configuration()))
-}
-
 fn write_disk(disk: &mut DurableState, write: &DiskWrite) {
     if let Some(SnapshotWrite { snapshot, .. }) = &write.snapshot {
-        let snapshot = with_configuration(snapshot, &disk.log);
-        disk.snapshot = Some(disk.log.compact_for_guest(snapshot).snapshot).filter(|it| it.index > Index(0));
+        let write = compact_log(&mut disk.log, snapshot.index, snapshot.term);
+        disk.snapshot = Some(write.snapshot).filter(|it| it.index > Index(0));
     }
     disk.write(&DiskWrite { snapshot: None, ..write.clone() });
 }

@@ -7,6 +7,7 @@ use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, say};
 use wavetank_explain::explain::span;
 use wavetank_explain::why_questions::reset_by;
 use wavetank_raft::{CatchUpStatus, ReplicationMode, Role, RoleName, ServerId, Timer, TimerRange};
+use wavetank_sim::sim::guest_values;
 use wavetank_sim::sim::{Endpoint, Server, SimOptions, World};
 use wavetank_sim::timeline::Run;
 
@@ -182,7 +183,7 @@ fn leader_lines(server: &Server) -> Vec<LabelledValue> {
 fn snapshot_line(server: &Server) -> Option<LabelledValue> {
     let snapshot = server.disk.durable.snapshot.as_ref()?;
     let (index, term) = (snapshot.index, snapshot.term);
-    let value = match snapshot.known_size() {
+    let value = match guest_values::known_size(snapshot) {
         Some(bytes) => say!("panel-snapshot", index, term, size = say!("panel-bytes", bytes)),
         None => say!("panel-snapshot-of-guest", index, term),
     };
