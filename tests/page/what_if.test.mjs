@@ -119,7 +119,7 @@ test("outcomes follow the language, and a stored script is offered again, or goe
   await call(page, "do", "language");
   await page.locator(".script .outcome", { hasText: "S1 崩溃" }).waitFor();
   assert.equal(`${(await texts(page)).join("\n")}\n`, STORY);
-  await poll(page, (text) => String(Object.entries(localStorage).flatMap(([key, value]) => (key.includes(".script.") ? [value] : []))) === text, STORY);
+  await poll(page, () => !("wavetank.script.gone" in localStorage));
 
   await page.locator(".script .close").click();
   await call(page, "do", "what-if");

@@ -274,6 +274,8 @@ export interface RunDocument {
   }[];
   current?: number;
   open?: { events?: number; playing?: boolean };
+  /** The text of the script that played the run, if one did. */
+  script?: string;
 }
 
 export interface Setup {

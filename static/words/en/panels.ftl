@@ -1444,7 +1444,6 @@ what-if-prose = Wavetank reads commands, not prose. Edit this sample, or act in 
 what-if-no-commands = Most of these lines are not commands, so none of them were added.
 what-if-not-added = it cannot be added to the script. { $why }
 what-if-no-line = scripts don't have a command for this action
-what-if-not-stored = The browser could not store the script. Use Share to save it as a file.
 what-if-link-differs = The script in this link doesn't produce the run in the link, so the run is shown without the script.
 what-if-share-file = The file contains the script, which you can also play with ‘wavetank run’.
 what-if-one-file = This file is a script, so you have to open it on its own.

@@ -1327,7 +1327,6 @@ what-if-prose = Wavetank 读的是命令，不是叙述。请修改这个示例�
 what-if-no-commands = 这些行大多不是命令，所以一行也没有添加。
 what-if-not-added = 它不能成为脚本的一行。{ $why }
 what-if-no-line = 脚本中没有对应的行
-what-if-not-stored = 浏览器无法保存脚本。请用“分享”把它存为文件。
 what-if-link-differs = 链接中的脚本播放不出链接中的运行，所以只显示运行。
 what-if-share-file = 文件就是脚本，“wavetank run”也能播放它。
 what-if-one-file = 这是一个脚本。请单独打开它。

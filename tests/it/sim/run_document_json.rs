@@ -31,6 +31,7 @@ fn document() -> RunDocument {
         marks: Vec::new(),
         captions: vec![Caption { until: 30, text: "S1 leads.".into() }],
     });
+    document.script = Some("# Why?\ncrash S1\n".into());
     document.current = 1;
     document.open = InitialPlayback { events: Some(20), playing: true };
     document

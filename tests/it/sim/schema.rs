@@ -104,6 +104,7 @@ fn document() -> Value {
     recording.end = RunTimestamp { at_us: 7_200_000_000, k: 9 };
     let mut document = RunDocument::of(recording.clone());
     document.name = "Two of them".into();
+    document.script = Some("heal\n".into());
     document.open = InitialPlayback { events: Some(7), playing: true };
     document.branches.push(BranchData {
         name: "Another".into(),

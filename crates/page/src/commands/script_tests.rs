@@ -106,7 +106,7 @@ fn taps_choose_the_servers_of_a_round() {
 #[test]
 fn only_the_script_of_a_run_is_attached_to_it() {
     let run_store = open("elect S1; crash S1");
-    run_store.open_document(&run_store.document()).unwrap();
+    run_store.open_document(&run_store.document().for_link()).unwrap();
     assert!(!run_store.attach_script("elect S2") && !run_store.has_script());
     assert!(run_store.attach_script("# Other words\nelect S1\nkill S1") && run_store.has_script());
 }

@@ -3,16 +3,19 @@
 use super::script_line::{LineEditor, is_enter};
 use crate::browser::dom;
 use crate::browser::hooks::{clone, use_element};
+use crate::browser::host::spawn_local;
 use crate::browser::scrolling::scroll_into_view;
 use crate::commands;
-use crate::runs::{new_run, saved_runs};
+use crate::runs::new_run;
+use crate::runs::saved_runs::run_list_operations::find_latest_script;
 use crate::state::hooks::{use_run_store, use_view};
-use crate::state::run_store::{NoticeKind, RunStore, ScriptView};
+use crate::state::run_store::{NoticeKind, RunStore};
 use crate::widgets::button::{button, close_button};
 use crate::widgets::fields::on_submit;
 use crate::widgets::localized_html::IntoHtml;
 use crate::widgets::manual_links::manual_link;
 use crate::widgets::notices::report_error;
+use std::rc::Rc;
 use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_learn::learn::what_if::{LineStatus, editing, start};
 use web_sys::{Element, HtmlTextAreaElement};
@@ -48,7 +51,7 @@ pub fn ScriptPanel() -> Html {
                 }) }
             </ol>
             <NewLineField {insert_after} />
-            <div class="script-starts">if is_new { { draw_starts(&run_store, view) } }</div>
+            <div class="script-starts">if is_new { <ScriptStarts moment={view.moment.clone()} /> }</div>
         </section>
     }
 }
@@ -64,11 +67,24 @@ fn draw_start(run_store: &RunStore, name: &'static str, text: &str) -> Html {
     html! { <button type="button" class="button" data-start={name} {onclick}>{ say!("what-if-start", name).into_html() }</button> }
 }
 
-fn draw_starts(run_store: &RunStore, view: &ScriptView) -> Html {
+#[derive(PartialEq, Properties)]
+struct ScriptStartsProps {
+    moment: Option<Rc<str>>,
+}
+
+/// Offers scripts with which to begin.
+#[component]
+fn ScriptStarts(props: &ScriptStartsProps) -> Html {
+    let run_store = &use_run_store();
+    let latest = use_state_eq(|| None);
+    use_effect_with(
+        (),
+        clone!([latest], move |()| spawn_local(async move { latest.set(find_latest_script().await) })),
+    );
     let starts = [
         ("sample", Some(start::sample())),
-        ("moment", view.moment.as_deref().map(String::from)),
-        ("latest", saved_runs::scripts::find_latest()),
+        ("moment", props.moment.as_deref().map(String::from)),
+        ("latest", (*latest).clone()),
     ];
     html! {
         <>

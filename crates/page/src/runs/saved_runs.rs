@@ -18,12 +18,12 @@
 mod action_journal;
 #[cfg_attr(test, path = "saved_runs/simulated/clock.rs")]
 mod clock;
+mod earlier_scripts;
 pub mod eviction;
 #[cfg_attr(test, path = "saved_runs/simulated/indexed_db.rs")]
 pub mod indexed_db;
 mod resume;
 pub mod run_list_operations;
-pub mod scripts;
 
 pub use resume::{
     count_failure, open_resumed, put_setup_in_address, remember_session, restore_when_read, resume,
@@ -192,14 +192,6 @@ impl Autosave for BrowserAutosave {
         set_next(with_database(|database| {
             database.previous_runs.iter().find(|left| left.run.id == id).cloned()
         }));
-    }
-
-    fn save_script(&self, text: &str) -> bool {
-        scripts::write(&self.id(), text)
-    }
-
-    fn script(&self) -> Option<String> {
-        scripts::read(&self.id())
     }
 
     fn set_author(&self, author: RunAuthor) {
@@ -472,7 +464,7 @@ async fn make_room(author: RunAuthor) {
     if with_database(|database| database.deleted.is_empty()) {
         let left = with_database(|database| database.previous_runs.clone());
         let known = runs.iter().chain(left.iter().map(|it| &it.run)).map(|run| &run.id).chain(&spared);
-        scripts::retain(|id| id == action_journal::id() || known.clone().any(|other| other == id));
+        earlier_scripts::retain(|id| id == action_journal::id() || known.clone().any(|other| other == id));
     }
     let surplus = eviction::select_surplus(&runs, &spared, author);
     evict(&surplus).await;

@@ -29,6 +29,11 @@ impl Timeline {
         self.name = name.into();
     }
 
+    /// Notes the script that played the run, for its document.
+    pub fn set_script(&mut self, text: String) {
+        self.script = Some(text);
+    }
+
     /// The branches, oldest first, without those that were deleted.
     pub fn branches(&self) -> impl Iterator<Item = &Branch> {
         self.branches.iter().filter(|branch| !branch.deleted)
@@ -234,6 +239,7 @@ impl Timeline {
         RunDocument {
             wavetank: DOCUMENT,
             name: self.name.clone(),
+            script: self.script.clone(),
             branches: self.branches().map(data).collect(),
             current: number(self.current).unwrap_or_default(),
             open: InitialPlayback {
@@ -263,6 +269,7 @@ impl Timeline {
 
         Ok(Timeline {
             name: document.name.clone(),
+            script: document.script.clone(),
             current: first.id,
             next_id: branches.len() as u32,
             undo: Vec::new(),

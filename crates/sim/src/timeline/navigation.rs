@@ -69,6 +69,7 @@ pub enum JumpEventKind {
 #[derive(Clone, Debug)]
 pub struct Timeline {
     pub(super) name: String,
+    pub(super) script: Option<String>,
     pub(super) branches: Vec<Branch>,
     pub(super) current: BranchId,
     pub(super) next_id: u32,
@@ -92,6 +93,7 @@ impl Timeline {
         let run = Run::from_start(setup, start)?;
         let branch = Branch::new(BranchId(0), default_name(BranchId(0)), &run, run.recording());
         Ok(Timeline {
+            script: None,
             name: String::new(),
             branches: vec![branch],
             current: BranchId(0),

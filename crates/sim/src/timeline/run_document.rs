@@ -48,6 +48,9 @@ pub struct RunDocument {
     /// The playback position and state on opening.
     #[serde(default)]
     pub open: InitialPlayback,
+    /// The text of the script that played the run, if one did.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub script: Option<String>,
 }
 
 /// The stored form of a branch, which can be replayed on its own.
@@ -216,6 +219,7 @@ impl RunDocument {
             branches: vec![branch],
             current: 0,
             open: InitialPlayback::default(),
+            script: None,
         }
     }
 
@@ -354,6 +358,7 @@ impl RunDocument {
 // Conversion to and from links.
 impl RunDocument {
     /// Returns the part that goes into a link: the current branch, without a parent and with fewer digests.
+    /// A script has its own place in a link, after the run.
     #[must_use]
     pub fn for_link(&self) -> RunDocument {
         let mut branches: Vec<_> = self.branch().cloned().into_iter().collect();
@@ -366,7 +371,7 @@ impl RunDocument {
             branch.marks = branch.marks.iter().rev().step_by(stride).rev().copied().collect();
         }
 
-        RunDocument { branches, current: 0, ..self.clone() }
+        RunDocument { branches, current: 0, script: None, ..self.clone() }
     }
 
     /// Returns the JSON that is compressed into a link.

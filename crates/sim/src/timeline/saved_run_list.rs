@@ -37,6 +37,8 @@ pub struct SavedRunMetadata {
     pub actions: u32,
     /// How many branches there are.
     pub branches: u32,
+    /// Whether the document has a script.
+    pub has_script: bool,
     /// The current branch's length, in virtual microseconds.
     pub end_us: u64,
     /// The size of the document's text.
@@ -51,6 +53,7 @@ impl SavedRunMetadata {
         self.version = DOCUMENT;
         self.name.clone_from(&document.name);
         self.branches = document.branches.len() as u32;
+        self.has_script = document.script.is_some();
         self.bytes = text.len() as u64;
         if let Some(branch) = document.branch() {
             self.seed = branch.recording.setup.seed.to_string();

@@ -273,6 +273,28 @@ fn closing_a_script_returns_to_the_moment_from_which_it_continued() {
     assert_eq!(run.script().unwrap().played.transcript.text().trim(), start::empty(5).trim());
 }
 
+#[test]
+fn a_run_keeps_its_script_in_a_copy_and_in_a_file() {
+    let page = open("?seed=7");
+    let run = page.run_store();
+    let script = "# Who votes?\nelect S1 by S2 S3\n";
+    let read = || run.script().map(|it| it.played.transcript.text());
+    run.open_script(script, None).unwrap();
+    let original = find("What if…").id;
+    assert_eq!(block_on(list::find_latest_script()), None);
+
+    block_on(list::duplicate(&original, &[])).unwrap();
+    block_on(list::open(&run, &find("What if… (copy)").id)).unwrap();
+    assert_eq!(read().as_deref(), Some(script));
+
+    let file = run.document().to_json();
+    run.open_script("servers 3", None).unwrap();
+    host::run_tasks();
+    assert_eq!(block_on(list::find_latest_script()).as_deref(), Some(script));
+    list::open_new(&run, &RunDocument::from_text(&file).unwrap()).unwrap();
+    assert_eq!(read().as_deref(), Some(script));
+}
+
 #[derive(PartialEq, Properties)]
 struct RowsProps {
     entry: SavedRunListEntry,

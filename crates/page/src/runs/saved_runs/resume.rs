@@ -149,9 +149,7 @@ pub(super) fn copy(loaded: LoadedSavedRun) -> ResumedRun {
     let name = name_of_copy(&run.record.title(), &[]);
     document.name.clone_from(&name);
     let sentence = say!("run-copied", name = name.as_str()).into();
-    let script = super::scripts::read(&run.id);
     let run = OpenRunSaveState::new(SavedRunMetadata { name, kept: false, ..run.record }, run.author);
-    script.inspect(|text| _ = super::scripts::write(&run.run.id, text));
     ResumedRun { run: OpenRunSaveState { is_copy: true, ..run }, document, sentence }
 }
 
@@ -180,8 +178,9 @@ pub(super) async fn load(id: &str) -> Result<LoadedSavedRun, RunLoadError> {
         None => None,
     };
 
-    let (document, line) =
+    let (mut document, line) =
         action_journal::read(id).applied_to(stored.clone()).ok_or(RunLoadError::Missing)?;
+    document.script = document.script.or_else(|| super::earlier_scripts::read(id));
     let as_stored =
         stored.is_some_and(|(stored, known)| known == line && stored.branches == document.branches);
     run.record.line = line;

@@ -8,11 +8,15 @@ use super::eviction::StoredRunHeader;
 use super::indexed_db::{self, RunStorageError};
 use super::resume::{self, LoadedSavedRun, RunLoadError, load};
 use super::{
-    OpenRunSaveState, action_journal, list_runs, name_of_copy, save, show, store_now, with_database,
+    OpenRunSaveState, action_journal, earlier_scripts, list_runs, name_of_copy, save, show, store_now,
+    with_database,
 };
 use crate::browser::files;
 use crate::state::run_store::{NoticeKind, RunAuthor, RunStore};
+use std::collections::BTreeSet;
+use wavetank_base::collections::collect_by_insertion;
 use wavetank_base::i18n::say;
+use wavetank_learn::learn::what_if::editing;
 use wavetank_sim::timeline::saved_run_list::{SavedRunMetadata, runs_in};
 use wavetank_sim::timeline::{DOCUMENT, NAME_MAX, RunDocument, TEXT_MAX};
 use web_sys::File;
@@ -97,6 +101,21 @@ pub async fn open(run_store: &RunStore, id: &str) -> Result<(), String> {
         indexed_db::release(id);
     }
     shown
+}
+
+/// Returns the latest script with moves, other than the open one.
+pub async fn find_latest_script() -> Option<String> {
+    let runs = list_runs().await.unwrap_or_default().into_iter().filter(|run| run.record.has_script);
+    let ids: BTreeSet<String> =
+        collect_by_insertion(runs.map(|run| run.id).chain(earlier_scripts::list_ids()));
+    // An id begins with its time.
+    for id in ids.iter().rev().filter(|id| **id != action_journal::id()) {
+        let script = load(id).await.map_or_else(|_| earlier_scripts::read(id), |it| it.document.script);
+        if script.as_deref().is_some_and(editing::has_moves) {
+            return script;
+        }
+    }
+    None
 }
 
 /// Trims a name to the length that a document allows.

@@ -49,14 +49,6 @@ pub trait Autosave {
     }
     /// Announces that the next run to open was open before, under this id.
     fn prepare_reopen(&self, _id: &str) {}
-    /// Stores the script that plays the open run. Returns `false` if that fails.
-    fn save_script(&self, _text: &str) -> bool {
-        true
-    }
-    /// Returns the script that was stored with the open run.
-    fn script(&self) -> Option<String> {
-        None
-    }
     /// Records who made the open run.
     fn set_author(&self, _: RunAuthor) {}
 }

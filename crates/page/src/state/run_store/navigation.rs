@@ -309,8 +309,8 @@ impl RunStore {
         self.replace_timeline(Timeline::open(document)?);
         self.0.playback.set_playing(false);
         self.start_walkthrough_if_captioned();
-        if let Some(text) = self.0.autosave.script() {
-            self.attach_script(&text);
+        if let Some(text) = &document.script {
+            self.attach_script(text);
             self.edit_script();
         }
         let target = document.open.events.map_or(SeekTarget::End, SeekTarget::Events);

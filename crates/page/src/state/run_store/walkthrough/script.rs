@@ -131,7 +131,8 @@ fn list_steps(transcript: &Transcript, branch: BranchId) -> Vec<Step> {
 }
 
 fn create_timeline(transcript: &Transcript, name: String) -> Result<Timeline, LocalizedText> {
-    let mut document = RunDocument { name, ..RunDocument::of(transcript.run.recording()) };
+    let script = Some(transcript.text());
+    let mut document = RunDocument { name, script, ..RunDocument::of(transcript.run.recording()) };
     for branch in &mut document.branches {
         branch.name = say!("what-if").into();
         branch.captions = transcript.captions();
@@ -206,14 +207,16 @@ impl RunStore {
         let recording = self.with_timeline(|timeline| {
             (timeline.branches().count() == 1).then(|| timeline.recording().clone())
         });
-        let transcript = recording.and_then(|recording| Transcript::of_recording(text, &recording));
-        transcript.map(|it| self.begin_script(it, EditHistory::default(), false)).is_some()
+        let Some(transcript) = recording.and_then(|it| Transcript::of_recording(text, &it)) else {
+            return false;
+        };
+        self.0.timeline.borrow_mut().set_script(transcript.text());
+        self.save_branches();
+        self.begin_script(transcript, EditHistory::default(), false);
+        true
     }
 
     fn begin_script(&self, transcript: Transcript, history: EditHistory, is_editing: bool) {
-        if !self.0.autosave.save_script(&transcript.text()) {
-            self.notify(NoticeKind::Note, say!("what-if-not-stored"));
-        }
         let branch = self.with_timeline(|timeline| timeline.branch().id());
         let title = say!("what-if").to_string().into();
         let steps = list_steps(&transcript, branch);
