@@ -3,7 +3,7 @@
 use super::{file, folder, wavetank};
 use std::fs;
 use wavetank::learn::custom_lesson_ids::{name_of, version_of};
-use wavetank::learn::lesson::parse_presented;
+use wavetank::learn::lesson::parse;
 use wavetank::learn::progress::{CourseProgress, LessonProgress};
 
 #[test]
@@ -15,7 +15,7 @@ fn a_folder_is_graded_and_what_cannot_be_is_named() {
     };
     let write = |name: &str, text: &str| fs::write(folder.join(name), text).unwrap();
     let text = fs::read_to_string(file("static/earlier-lessons/en/votes.md")).unwrap();
-    let votes = &parse_presented(&text).unwrap().1.progress_name("votes");
+    let votes = &parse(&text).unwrap().progress_name("votes");
     write("dan.json", &begun("votes").to_file());
     write("ada.json", &begun(votes).to_file());
     write("=1+2.json", &begun(votes).to_file().replace("\"done\":false", "\"done\":true"));
@@ -57,8 +57,8 @@ fn work_on_a_copy_of_a_challenge_counts_under_its_new_title() {
     let text = fs::read_to_string(file("static/earlier-lessons/en/two-kings.md")).unwrap();
     for (student, title) in [("ada", "Two kings"), ("bao", "两个国王"), ("cyd", "Two queens")] {
         let copy = format!("# {title}\n{}", text.split_once('\n').unwrap().1);
-        let (lesson, presentation) = parse_presented(&copy).unwrap();
-        let lesson = format!("{}@{}", name_of(&copy), version_of(&lesson, &presentation));
+        let lesson = parse(&copy).unwrap();
+        let lesson = format!("{}@{}", name_of(&copy), version_of(&lesson));
         let lessons = vec![LessonProgress { lesson, ..LessonProgress::default() }];
         let saved = CourseProgress { lessons, ..CourseProgress::default() }.to_file();
         fs::write(folder.join(format!("{student}.json")), saved).unwrap();

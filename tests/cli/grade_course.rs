@@ -6,7 +6,7 @@ use super::new_and_test_server::in_folder;
 use serde_json::{Value, json};
 use std::path::PathBuf;
 use wavetank::grading::{ClassGrades, CourseGrader, LearningPlatform};
-use wavetank::learn::lesson::{ShownLesson, parse_presented};
+use wavetank::learn::lesson::{ShownLesson, parse};
 use wavetank::learn::stored_progress::StoredProgress;
 
 /// A lesson with one question, whose first choice is right.
@@ -19,7 +19,7 @@ pub(super) fn quiz(title: &str) -> String {
 
 /// A student's choices in the students' copies of such lessons.
 pub(super) fn progress(choices: &[(&str, usize)]) -> StoredProgress {
-    let version = parse_presented(&quiz("Quiz")).unwrap().1.students_version;
+    let version = parse(&quiz("Quiz")).unwrap().students_version;
     let lessons = choices.iter().map(|(path, chosen)| {
         json!({ "lesson": format!("course/{path}@{version}"), "answers": [[0, { "chosen": chosen, "right": 0 }]] })
     });
@@ -86,7 +86,7 @@ fn built_in_lessons_have_columns_apart_from_the_teachers_namesakes() {
     let elections = include_str!("../../static/lessons/en/elections.md");
     let lesson = ClassGrades::new("elections", elections).unwrap();
     let (step, right) = lesson.assignment.questions[0];
-    let name = lesson.assignment.presentation().progress_name("elections");
+    let name = lesson.assignment.lesson().progress_name("elections");
     let work =
         json!({ "lessons": [{ "lesson": name, "answers": [[step, { "chosen": right, "right": right }]] }] });
     write(&folder, "in/ada_1_11_w.json", StoredProgress::parse(&work.to_string()).unwrap().to_file());

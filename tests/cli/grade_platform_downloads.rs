@@ -6,7 +6,7 @@ use std::fs;
 use std::io::Write;
 use std::path::Path;
 use wavetank::learn::custom_lesson_ids::{name_of, version_of};
-use wavetank::learn::lesson::parse_presented;
+use wavetank::learn::lesson::parse;
 use wavetank::learn::stored_progress::StoredProgress;
 
 pub(super) fn typed(name: &str) -> String {
@@ -152,9 +152,9 @@ fn an_archive_past_a_limit_is_refused_and_one_that_lies_about_a_size_is_not_unpa
 #[test]
 fn mended_prose_keeps_the_marks_and_another_lesson_earns_none() {
     let (folder, text) = (folder("class-identity"), typed("week5.md"));
-    let (lesson, presentation) = parse_presented(&text).unwrap();
-    let own = work(&format!("{}@{}", name_of(&text), version_of(&lesson, &presentation)), "");
-    let (in_course, old) = (work(&presentation.progress_name("course/week5.md"), ""), typed("export.json"));
+    let lesson = parse(&text).unwrap();
+    let own = work(&format!("{}@{}", name_of(&text), version_of(&lesson)), "");
+    let (in_course, old) = (work(&lesson.progress_name("course/week5.md"), ""), typed("export.json"));
     let mended = text.replace("this week", "now");
     let rekeyed = text.replace("[x] Two", "[ ] Two").replace("[ ] One", "[x] One");
     let retitled = text.replace("Week 5", "Week 6");

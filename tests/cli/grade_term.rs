@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use std::array;
 use std::collections::BTreeMap;
 use wavetank::grading::{CourseGrader, GradeReportFormat, LearningPlatform, MarkSheet, SubmittedFile};
-use wavetank::learn::lesson::parse_presented;
+use wavetank::learn::lesson::parse;
 use wavetank::learn::stored_progress::StoredProgress;
 
 const TERMS: u64 = 200;
@@ -152,7 +152,7 @@ fn read_reports(grader: &CourseGrader, sheet: &MarkSheet) -> [Marks; 3] {
 #[test]
 fn each_download_of_a_term_exports_the_marks_of_its_own_assignment() {
     let graders: [CourseGrader; WEEKS] = array::from_fn(create_grader);
-    let version = parse_presented(&write_quiz(0)).unwrap().1.students_version;
+    let version = parse(&write_quiz(0)).unwrap().students_version;
     let mut conflicts = 0;
     let mut additions = 0;
 

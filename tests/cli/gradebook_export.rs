@@ -6,7 +6,7 @@ use super::{file, folder, wavetank};
 use serde_json::Value;
 use std::fs;
 use wavetank::learn::custom_lesson_ids::{name_of, version_of};
-use wavetank::learn::lesson::{parse_presented, without_solutions};
+use wavetank::learn::lesson::{parse, without_solutions};
 
 fn teacher(name: &str) -> String {
     file(&format!("tests/foreign/made/teacher/{name}"))
@@ -48,8 +48,8 @@ fn two_quizzes_from_files_with_one_title_are_not_merged() {
     });
     let work = |(chosen, text): (usize, &String)| {
         let copy = without_solutions(text).unwrap();
-        let (lesson, shown) = parse_presented(&copy).unwrap();
-        let name = format!("{}@{}", name_of(&copy), version_of(&lesson, &shown));
+        let lesson = parse(&copy).unwrap();
+        let name = format!("{}@{}", name_of(&copy), version_of(&lesson));
         format!(r#"{{"lesson":"{name}","answers":[[0,{{"chosen":{chosen},"right":0}}]]}}"#)
     };
     let (folder, lessons) = (folder("marks-own"), texts.iter().enumerate().map(work).collect::<Vec<_>>());

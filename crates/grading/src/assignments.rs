@@ -7,7 +7,7 @@ use super::submission_walker::FileReadResult;
 use crate::collections::by_key;
 use crate::i18n::{LocalizedText, all, say};
 use crate::import;
-use crate::learn::lesson::{TEXT_MAX, parse_presented};
+use crate::learn::lesson::{TEXT_MAX, parse};
 use serde::{Deserialize, Serialize};
 
 /// Returns the text of the built-in lesson with a name, if there is one.
@@ -196,7 +196,7 @@ fn parse_lesson(
     translations: Vec<String>,
     address: String,
 ) -> Result<AssignmentContent, String> {
-    let (lesson, _) = parse_presented(&text).map_err(|errors| errors[0].to_string())?;
+    let lesson = parse(&text).map_err(|errors| errors[0].to_string())?;
     Ok(AssignmentContent::Lesson { title: lesson.title, text, translations, address })
 }
 

@@ -32,7 +32,7 @@ impl ClassGrades {
     /// Formats an answer to the question of a step.
     #[must_use]
     pub fn answer_text(&self, step: usize, answer: usize) -> String {
-        self.assignment.presentation().steps[step].answer_kind.text(answer)
+        self.assignment.lesson().steps[step].answer_kind().text(answer)
     }
 
     /// The heads of the columns, and then a line for each file. A file that was not graded has empty cells.
@@ -118,7 +118,7 @@ impl ClassGrades {
     pub fn statistics(&self) -> Vec<String> {
         let sentence = |item: QuizQuestionStatistics| {
             let QuizQuestionStatistics { step, answered, right, .. } = item;
-            let is_single = self.assignment.presentation().steps[step - 1].answer_kind == Default::default();
+            let is_single = self.assignment.lesson().steps[step - 1].answer_kind() == &Default::default();
             let favourite = item.favourite.map(|(answer, times)| {
                 let answer = self.answer_text(step - 1, answer - usize::from(is_single));
                 say!("grade-favourite", answer, times)

@@ -11,7 +11,7 @@ use crate::i18n::{LocalizedText, all, say};
 use crate::import;
 use crate::learn::edits::{CarriedWork, Decisions, ItemChange, ItemEdit};
 use crate::learn::grade::{AssignmentGrader, QuizQuestionStatistics, StudentGrade, TaskGradingOutcome};
-use crate::learn::lesson::{list_key_flaws, parse_presented};
+use crate::learn::lesson::{list_key_flaws, parse};
 use crate::learn::progress::{ProgressFileIntegrity, RECORD_MAX};
 use crate::learn::stored_progress::StoredProgress;
 
@@ -79,17 +79,16 @@ impl ClassGrades {
     /// # Errors
     /// Why nothing can be graded against this lesson.
     pub fn new(file: &str, text: &str) -> Result<ClassGrades, String> {
-        let (lesson, presentation) = parse_presented(text).map_err(|errors| errors[0].to_string())?;
-        if presentation.is_assignment {
+        let lesson = parse(text).map_err(|errors| errors[0].to_string())?;
+        if lesson.is_assignment {
             return Err(say!("grade-students-copy").into());
         }
 
-        let identity = LessonProgressMatcher::of(file, text, &lesson, &presentation);
+        let identity = LessonProgressMatcher::of(file, text, &lesson);
         let title = lesson.title.clone();
-        let flaws = list_key_flaws(&lesson, &presentation);
+        let flaws = list_key_flaws(&lesson);
         let remarks = flaws.iter().map(|flaw| say!("grade-flawed-lesson", flaw = flaw.to_string())).collect();
-        let assignment =
-            AssignmentGrader::presented(lesson, presentation).map_err(|error| error.to_string())?;
+        let assignment = AssignmentGrader::new(lesson).map_err(|error| error.to_string())?;
         Ok(ClassGrades {
             assignment,
             rows: Vec::new(),
@@ -219,8 +218,8 @@ impl ClassGrades {
     }
 
     fn worth(&self, edit: &ItemEdit) -> u32 {
-        let step = &self.assignment.presentation().steps[edit.step];
-        (if edit.is_task { step.goal_points } else { step.question_points }).unwrap_or(1)
+        let step = &self.assignment.lesson().steps[edit.step];
+        (if edit.is_task { step.goal_points } else { step.question_points() }).unwrap_or(1)
     }
 
     /// An excused item earns its points, since a gradebook has one maximum for the whole class.

@@ -9,9 +9,7 @@ use crate::i18n::{LocalizedText, all, say};
 use crate::learn::custom_lesson_ids::{OWN, name_of, title_suffix};
 use crate::learn::edits::{CarriedWork, Decisions, StoredWork, is_related};
 use crate::learn::grade::AssignmentGrader;
-use crate::learn::lesson::{
-    Lesson, LessonPresentation, ShownLesson, parse_presented, unversioned, without_solutions,
-};
+use crate::learn::lesson::{Lesson, ShownLesson, parse, unversioned, without_solutions};
 use crate::learn::progress::LessonProgress;
 use crate::learn::stored_progress::StoredProgress;
 
@@ -98,14 +96,9 @@ fn split_version(stored: &str) -> (&str, Option<&str>) {
 }
 
 impl LessonProgressMatcher {
-    pub(super) fn of(
-        file: &str,
-        text: &str,
-        lesson: &Lesson,
-        presentation: &LessonPresentation,
-    ) -> LessonProgressMatcher {
-        let versions = [presentation.version.clone(), presentation.students_version.clone()];
-        let former = FORMER_TITLES.iter().filter(|(version, _)| *version == presentation.version);
+    pub(super) fn of(file: &str, text: &str, lesson: &Lesson) -> LessonProgressMatcher {
+        let versions = [lesson.version.clone(), lesson.students_version.clone()];
+        let former = FORMER_TITLES.iter().filter(|(version, _)| *version == lesson.version);
         let titles =
             former.flat_map(|(_, titles)| *titles).chain([lesson.title.as_str()]).map(title_suffix).collect();
         let own_names =
@@ -123,7 +116,7 @@ impl LessonProgressMatcher {
 
     pub(super) fn add_translation(&mut self, text: &str) {
         // An outdated translation has its questions in other places, or under another key.
-        if parse_presented(text).is_ok_and(|(_, presentation)| presentation.version == self.versions[0]) {
+        if parse(text).is_ok_and(|lesson| lesson.version == self.versions[0]) {
             self.shown.add_translation(text);
         }
     }

@@ -6,7 +6,7 @@ use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wavetank_formats::import;
-use wavetank_learn::learn::lesson::{self, LessonError, TEXT_MAX, describe_slow_check, parse_presented};
+use wavetank_learn::learn::lesson::{self, LessonError, TEXT_MAX, describe_slow_check, parse};
 use wavetank_learn::learn::page_address::check_experiment_address;
 
 /// The result of checking a lesson: its errors, and if it can be read, its metadata and the text to publish.
@@ -73,18 +73,16 @@ fn checked(
         key: check.key,
         ..LessonValidationResult::default()
     };
-    let Ok((lesson, presentation)) = parse_presented(&text) else { return Ok(result) };
+    let Ok(lesson) = parse(&text) else { return Ok(result) };
 
     let text = check.copy.unwrap_or(text);
     // List the pictures and links of the published text, since a removed solution may have had some.
-    let (_, published) = parse_presented(&text)?;
-    let pictures = published.steps.iter().flat_map(|step| &step.pictures);
-    let links = presentation
-        .links
-        .iter()
-        .filter(|(_, address)| published.links.iter().any(|(_, other)| other == address));
+    let published = parse(&text)?;
+    let pictures = published.steps.iter().flat_map(|step| step.pictures());
+    let links =
+        lesson.links.iter().filter(|(_, address)| published.links.iter().any(|(_, other)| other == address));
     Ok(LessonValidationResult {
-        is_strict: presentation.is_strict(),
+        is_strict: lesson.is_strict(),
         links: links.cloned().collect(),
         text,
         has_solutions: !published.is_assignment
@@ -92,8 +90,8 @@ fn checked(
         title: lesson.title,
         minutes: lesson.minutes,
         par: lesson.par.map(|par| par.gestures),
-        pictures: pictures.map(|picture| picture.address.clone()).collect(),
-        version: presentation.version,
+        pictures: pictures.map(String::from).collect(),
+        version: lesson.version,
         ..result
     })
 }

@@ -3,7 +3,7 @@
 use super::console::request;
 use wavetank::console::{ConsoleOutput, ConsoleShell};
 use wavetank::kv::Op;
-use wavetank::learn::lesson::{LessonScript, judge_presented, parse_presented, reference, without_solutions};
+use wavetank::learn::lesson::{LessonScript, judge, parse, reference, without_solutions};
 use wavetank::raft::{Rule, Rules};
 use wavetank::sim::{Action, Setup};
 use wavetank::timeline::Run;
@@ -21,8 +21,7 @@ fn task(tools: &str, solution: &str) -> String {
 }
 
 fn errors(text: &str) -> String {
-    let errors = parse_presented(text)
-        .map_or_else(|errors| errors, |(lesson, shown)| judge_presented(&lesson, &shown));
+    let errors = parse(text).map_or_else(|errors| errors, |lesson| judge(&lesson));
     errors.iter().map(ToString::to_string).collect()
 }
 
@@ -74,15 +73,15 @@ fn the_names_of_tools_are_still_keys_and_text() {
 
 #[test]
 fn tools_take_the_names_of_commands() {
-    let (lesson, _) =
-        parse_presented(&task("Timeout, heartbeat, kill, write, read, send, cut-way", "fire S1")).unwrap();
+    let lesson = parse(&task("Timeout, heartbeat, kill, write, read, send, cut-way", "fire S1")).unwrap();
     assert_eq!(lesson.steps[0].tools.as_ref().unwrap(), &["fire", "crash", "ask", "send", "cut-way"]);
     assert_eq!(errors(&task("timeout", "fire S1")), "");
     for (tools, solution, expected) in [
         ("timeot", "timeout S1", "Did you mean “timeout”?"),
-        ("drop", "fire S1", "“fire”: timeout."),
-        ("timeout", "write x 5\ntimeout S1", "“write”: write."),
-        ("timeout", "timeout S1\nduplicate S1 S2", "“duplicate”: duplicate."),
+        ("drop", "fire S1", "“fire S1”: timeout."),
+        ("timeout", "write x 5\ntimeout S1", "“write x 5”: write."),
+        ("timeout", "x = 5\ntimeout S1", "“x = 5”: write"),
+        ("timeout", "timeout S1\nduplicate S1 S2", "“duplicate S1 S2”: duplicate."),
     ] {
         let errors = errors(&task(tools, solution));
         assert!(errors.contains(expected), "{errors}");
@@ -120,7 +119,7 @@ fn a_guess_in_a_block_gets_the_right_form() {
 #[test]
 fn the_search_for_a_par_refuses_a_goal_about_values() {
     let text = lesson("tools: write\ngoal: Set :: value(S1, x) = 5\n```solution\nwrite x 5\n```");
-    let why = parse_presented(&text).unwrap().0.solution_search().err().unwrap();
+    let why = parse(&text).unwrap().solution_search().err().unwrap();
     assert!(why.to_string().contains("a search has no keys"), "{why}");
 }
 
@@ -135,8 +134,8 @@ fn an_assignment_can_offer_every_command_as_a_button() {
         {
             let step = format!("Go.\n\n```start\n{start}\n```\ndo: Go :: {before}{example}\n");
             let text = format!("# A\nformat: 3\nminutes: 1\n\n{step}");
-            let Ok((lesson, shown)) = parse_presented(&text) else { continue };
-            let Ok(actions) = shown.steps[0].controls[0].actions(&lesson.opening(0).unwrap(), 0) else {
+            let Ok(lesson) = parse(&text) else { continue };
+            let Ok(actions) = lesson.steps[0].controls[0].actions(&lesson.opening(0).unwrap(), 0) else {
                 continue;
             };
             let task = lesson.task(0).unwrap();
@@ -152,7 +151,7 @@ fn an_assignment_can_offer_every_command_as_a_button() {
 
 #[test]
 fn a_button_allows_only_what_it_does() {
-    let (lesson, _) = parse_presented(&lesson("do: Go :: option loss 5%; stop S1")).unwrap();
+    let lesson = parse(&lesson("do: Go :: option loss 5%; stop S1")).unwrap();
     let task = lesson.task(0).unwrap();
     let server = "S2".parse().unwrap();
     assert_eq!(task.forbids(&Action::Crash { server }), None);

@@ -435,7 +435,7 @@ fn quotes_keep_text_together_and_text_stays_text() {
     assert_eq!(put("put x don't"), own("x", "don't"));
     assert_eq!(put(r#"put x "a\\b\n""#), own("x", r"a\b\n"));
     assert_eq!(put("set a=b=c"), own("a", "b=c"));
-    assert_eq!(put("put <img> &amp;"), own("<img>", "&amp;"));
+    assert_eq!(put("put <img> '&amp;'"), own("<img>", "&amp;"));
     assert_eq!(parse("set 'x=1'"), Ok(Op::Set { value: "x=1".into() }.into()));
 }
 

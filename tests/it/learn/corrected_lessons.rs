@@ -2,7 +2,7 @@
 
 use super::lessons::text;
 use wavetank::learn::grade::{AssignmentGrader, TaskGradingOutcome};
-use wavetank::learn::lesson::parse_presented;
+use wavetank::learn::lesson::parse;
 use wavetank::learn::progress::{LessonProgress, SubmittedSolution};
 
 /// A lesson, a part of its text, and what the release has there.
@@ -34,13 +34,13 @@ fn read_released(name: &str) -> String {
 }
 
 fn create_grader(text: &str) -> AssignmentGrader {
-    let (lesson, presentation) = parse_presented(text).unwrap();
-    AssignmentGrader::presented(lesson, presentation).unwrap()
+    let lesson = parse(text).unwrap();
+    AssignmentGrader::new(lesson).unwrap()
 }
 
 /// Solves each task with its first solution.
 fn solve(text: &str) -> LessonProgress {
-    let (lesson, _) = parse_presented(text).unwrap();
+    let lesson = parse(text).unwrap();
     let mut progress = LessonProgress::default();
     for (at, step) in lesson.steps.iter().enumerate().filter(|(_, step)| !step.goals.is_empty()) {
         let mut run = lesson.opening(at).unwrap();
@@ -57,8 +57,8 @@ fn the_versions_and_right_answers_are_the_released_ones() {
     for name in ["figure-8", "order", "repair", "study-after", "study-before"] {
         let [then, later, now] =
             [read_released(name), read_without_votes(name), text("en", name)].map(|text| {
-                let (_, presentation) = parse_presented(&text).unwrap();
-                (presentation.version, presentation.students_version, create_grader(&text).questions)
+                let lesson = parse(&text).unwrap();
+                (lesson.version, lesson.students_version, create_grader(&text).questions)
             });
         assert_eq!([&then, &later], [&now; 2], "{name}");
     }

@@ -2,9 +2,7 @@
 //! explain each case.
 
 use super::lessons::{EARLIER, OPENING, course_names, names, text};
-use wavetank::learn::lesson::{
-    AnswerKind, InlineSpan, LEVEL_MAX, parse_presented, question, without_solutions,
-};
+use wavetank::learn::lesson::{AnswerKind, InlineSpan, LEVEL_MAX, parse, question, without_solutions};
 
 /// Returns a lesson's prose in lowercase.
 fn prose(name: &str) -> String {
@@ -87,10 +85,10 @@ fn the_opening_lesson_emphasises_each_of_its_words_where_it_first_uses_it() {
 
 #[test]
 fn each_step_of_the_opening_lesson_shows_something_new() {
-    let (lesson, presentation) = parse_presented(&text("en", OPENING)).unwrap();
-    for (at, (step, shown)) in lesson.steps.iter().zip(&presentation.steps).enumerate().skip(1) {
+    let lesson = parse(&text("en", OPENING)).unwrap();
+    for (at, step) in lesson.steps.iter().enumerate().skip(1) {
         let has_event = !step.solutions.is_empty() || step.question.is_some();
-        assert!(has_event || shown.layers != presentation.steps[at - 1].layers, "step {}", at + 1);
+        assert!(has_event || step.scene.layers != lesson.steps[at - 1].scene.layers, "step {}", at + 1);
     }
 }
 
@@ -121,15 +119,15 @@ fn list_questions(language: &str) -> Vec<(Vec<usize>, usize)> {
     for name in course_names() {
         let text = text(language, name);
         let lines: Vec<&str> = text.lines().collect();
-        let (lesson, presentation) = parse_presented(&text).unwrap();
-        for (at, (step, shown)) in lesson.steps.iter().zip(&presentation.steps).enumerate() {
-            let Some(question) = step.question.as_ref().filter(|_| shown.answer_kind == AnswerKind::One)
+        let lesson = parse(&text).unwrap();
+        for (at, step) in lesson.steps.iter().enumerate() {
+            let Some(question) = step.question.as_ref().filter(|_| *step.answer_kind() == AnswerKind::One)
             else {
                 continue;
             };
             let mut run = lesson.opening(at).unwrap();
             step.play_predicted_event(&mut run).unwrap();
-            let right = presentation.right(&lesson, at, &run).unwrap();
+            let right = lesson.right(at, &run).unwrap();
             for (_, choice) in question.choices.iter().enumerate().filter(|(n, _)| *n != right) {
                 assert!(
                     choice.reply.is_some(),
@@ -141,8 +139,8 @@ fn list_questions(language: &str) -> Vec<(Vec<usize>, usize)> {
                 lines[question.choices[*n].line - 1].split(" :: ").next().unwrap().chars().count()
             };
             questions.push((
-                shown.order.iter().map(measure).collect(),
-                shown.order.iter().position(|n| *n == right).unwrap(),
+                question.order.iter().map(measure).collect(),
+                question.order.iter().position(|n| *n == right).unwrap(),
             ));
         }
     }
@@ -190,9 +188,9 @@ fn every_lesson_has_the_version_and_steps_that_were_released() {
     }
     for line in released.lines() {
         let name = line.split(' ').next().unwrap();
-        let (_, presentation) = parse_presented(&text("en", name)).unwrap();
-        let steps = presentation.steps.iter().take_while(|step| step.inserted_as.is_none()).count();
-        assert_eq!(format!("{name} {} {steps}", presentation.version), line);
+        let lesson = parse(&text("en", name)).unwrap();
+        let steps = lesson.steps.iter().take_while(|step| step.inserted_as.is_none()).count();
+        assert_eq!(format!("{name} {} {steps}", lesson.version), line);
     }
 }
 

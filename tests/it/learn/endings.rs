@@ -1,7 +1,7 @@
 //! The line `ending:`, which says what a solved task has shown.
 
 use super::lessons::{course_names, text};
-use wavetank::learn::lesson::{InlineSpan, check_lesson, parse_presented, without_solutions};
+use wavetank::learn::lesson::{InlineSpan, check_lesson, parse, without_solutions};
 
 fn write_lesson(format: u32, prose: &str, ending: &str) -> String {
     format!(
@@ -14,9 +14,9 @@ fn write_lesson(format: u32, prose: &str, ending: &str) -> String {
 fn every_task_of_the_course_has_an_ending() {
     let mut missing = Vec::new();
     for (name, language) in course_names().flat_map(|name| [(name, "en"), (name, "zh")]) {
-        let (lesson, presentation) = parse_presented(&text(language, name)).unwrap();
-        for (step, shown) in lesson.steps.iter().zip(&presentation.steps) {
-            if !step.goals.is_empty() && shown.ending.is_none() {
+        let lesson = parse(&text(language, name)).unwrap();
+        for step in &lesson.steps {
+            if !step.goals.is_empty() && step.ending.is_none() {
                 missing.push(format!("{language}/{name}:{}", step.line));
             }
         }
@@ -28,8 +28,8 @@ fn every_task_of_the_course_has_an_ending() {
 fn an_ending_keeps_the_version_and_is_not_in_the_students_copy() {
     for (format, ending) in [(2, "ending: Two remain."), (3, "ending: Two\nremain.")] {
         let text = write_lesson(format, "Go.", ending);
-        let (_, with) = parse_presented(&text).unwrap();
-        let (_, without) = parse_presented(&write_lesson(format, "Go.", "")).unwrap();
+        let with = parse(&text).unwrap();
+        let without = parse(&write_lesson(format, "Go.", "")).unwrap();
         assert_eq!(with.steps[0].ending, Some(vec![InlineSpan::Plain("Two remain.".into())]));
         assert_eq!((with.version, with.students_version), (without.version, without.students_version));
 
@@ -42,7 +42,7 @@ fn an_ending_keeps_the_version_and_is_not_in_the_students_copy() {
 fn text_that_resembles_an_ending_stays_text() {
     for prose in ["Ending: 3", "- A happy\n  ending: S1 stops."] {
         let text = write_lesson(3, prose, "");
-        assert_eq!(parse_presented(&text).unwrap().1.steps[0].ending, None);
+        assert_eq!(parse(&text).unwrap().steps[0].ending, None);
         assert_eq!(check_lesson(&text, false, &mut |_| {}).errors, []);
     }
 }

@@ -1,21 +1,20 @@
 //! Questions as exams put them, and the students' copy of a lesson.
 
 use wavetank::learn::grade::AssignmentGrader;
-use wavetank::learn::lesson::{HIDDEN, judge_presented, parse_presented, without_solutions};
+use wavetank::learn::lesson::{HIDDEN, judge, parse, without_solutions};
 use wavetank::learn::progress::{LessonProgress, RecordedAnswer};
 
 const EXAM: &str = include_str!("../../foreign/made/typed/exam.md");
 const WEEK_5: &str = include_str!("../../foreign/made/typed/week5.md");
 
 fn lesson_errors(text: &str) -> String {
-    let errors = parse_presented(text)
-        .map_or_else(|errors| errors, |(lesson, shown)| judge_presented(&lesson, &shown));
+    let errors = parse(text).map_or_else(|errors| errors, |lesson| judge(&lesson));
     errors.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
 }
 
 fn assignment(text: &str) -> AssignmentGrader {
-    let (lesson, presentation) = parse_presented(text).unwrap();
-    AssignmentGrader::presented(lesson, presentation).unwrap()
+    let lesson = parse(text).unwrap();
+    AssignmentGrader::new(lesson).unwrap()
 }
 
 #[test]
@@ -69,10 +68,10 @@ fn the_students_copy_has_no_key_and_keeps_the_version() {
         ] {
             assert!(!copy.contains(secret), "{secret}:\n{copy}");
         }
-        let (lesson, presentation) = parse_presented(&copy).unwrap();
+        let lesson = parse(&copy).unwrap();
         assert_eq!(
-            (lesson_errors(&copy).as_str(), &presentation.version),
-            ("", &parse_presented(text).unwrap().1.students_version)
+            (lesson_errors(&copy).as_str(), &lesson.version),
+            ("", &parse(text).unwrap().students_version)
         );
         assert!(lesson.steps.iter().any(|step| !step.goals.is_empty()));
         assert!(assignment(&copy).questions.iter().all(|(_, right)| *right == HIDDEN));
@@ -105,20 +104,19 @@ fn a_step_that_builds_on_a_solution_cannot_be_handed_out_without_it() {
 
 #[test]
 fn a_paragraph_that_begins_like_the_head_of_an_assignment_stays_prose() {
-    let (lesson, presentation) = parse_presented("# A\nminutes: 1\n\nAssignment: deadbeef\n").unwrap();
-    assert!(!presentation.is_assignment && lesson.steps[0].prose.len() == 1);
+    let lesson = parse("# A\nminutes: 1\n\nAssignment: deadbeef\n").unwrap();
+    assert!(!lesson.is_assignment && lesson.steps[0].prose().len() == 1);
 }
 
 #[test]
 fn only_a_picture_below_the_lessons_folder_is_shown() {
     let addresses = |address: &str| {
-        let (_, presentation) =
-            parse_presented(&format!("# A\nformat: 2\nminutes: 1\n\nText.\n![Logs]({address})\n")).unwrap();
-        presentation.steps[0].pictures.iter().map(|it| (it.paragraph, it.address.clone())).collect::<Vec<_>>()
+        let lesson = parse(&format!("# A\nformat: 2\nminutes: 1\n\nText.\n![Logs]({address})\n")).unwrap();
+        lesson.steps[0].pictures().map(String::from).collect::<Vec<_>>()
     };
-    assert_eq!(addresses("figures/logs.png"), [(1, "figures/logs.png".to_owned())]);
+    assert_eq!(addresses("figures/logs.png"), ["figures/logs.png"]);
     for address in ["https://example.org/a.png", "//example.org/a.png", "../a.png"] {
-        assert_eq!(addresses(address), [], "{address}");
+        assert!(addresses(address).is_empty(), "{address}");
     }
 }
 
@@ -147,8 +145,7 @@ fn a_directive_in_another_spelling_is_reported_at_its_own_line() {
     let text = include_str!("../../foreign/made/teacher/week1.md");
     let lines_with = |line: &str| {
         let text = text.replace("Now elect [S2].\n", &format!("Now elect [S2].\n{line}\n"));
-        let errors = parse_presented(&text)
-            .map_or_else(|errors| errors, |(lesson, shown)| judge_presented(&lesson, &shown));
+        let errors = parse(&text).map_or_else(|errors| errors, |lesson| judge(&lesson));
         errors.iter().map(|error| error.line).collect::<Vec<_>>()
     };
     for line in [

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use wavetank::explore::measure::Experiment;
 use wavetank::learn::grade::{AssignmentGrader, TaskGradingOutcome};
-use wavetank::learn::lesson::{judge_presented, parse_presented, without_solutions};
+use wavetank::learn::lesson::{judge, parse, without_solutions};
 use wavetank::learn::progress::{LessonProgress, SubmittedSolution};
 use wavetank::sim::Setup;
 use wavetank::timeline::{Recording, StartState};
@@ -46,8 +46,7 @@ Done.
 ";
 
 fn check(text: &str) -> Vec<String> {
-    let errors =
-        parse_presented(text).map_or_else(|errors| errors, |(it, shown)| judge_presented(&it, &shown));
+    let errors = parse(text).map_or_else(|errors| errors, |it| judge(&it));
     errors.iter().map(|error| format!("{}: {}", error.line, error.sentence())).collect()
 }
 
@@ -55,8 +54,11 @@ fn check(text: &str) -> Vec<String> {
 fn an_experiment_stays_until_a_step_has_a_cluster() {
     let text = format!("{LESSON}\n---\n\nLook.\n\n```start\nservers 3\n```\n\n---\n\nStill.\n");
     assert_eq!(check(&text), [""; 0]);
-    let steps = parse_presented(&text).unwrap().1.steps;
-    assert_eq!(Vec::from_iter(steps.iter().map(|it| it.measure.is_some())), [true, true, true, false, false]);
+    let steps = parse(&text).unwrap().steps;
+    assert_eq!(
+        Vec::from_iter(steps.iter().map(|it| it.scene.measure.is_some())),
+        [true, true, true, false, false]
+    );
 }
 
 #[test]
@@ -91,7 +93,7 @@ fn the_checker_measures_and_names_the_line() {
 
 #[test]
 fn the_version_follows_the_experiment_and_its_goal() {
-    let version = |from, to| parse_presented(&LESSON.replace(from, to)).unwrap().1.version;
+    let version = |from, to| parse(&LESSON.replace(from, to)).unwrap().version;
     assert_eq!(version("It takes 80", "It needs 80"), version("", ""));
     assert_ne!(version("fsync=0", "fsync=1"), version("", ""));
     assert_ne!(version("<= 40", "<= 44"), version("", ""));
@@ -109,8 +111,8 @@ fn the_students_copy_has_the_experiment_and_no_answer() {
 
 #[test]
 fn grading_measures_the_students_number_again() {
-    let (lesson, presentation) = parse_presented(LESSON).unwrap();
-    let assignment = AssignmentGrader::presented(lesson, presentation).unwrap();
+    let lesson = parse(LESSON).unwrap();
+    let assignment = AssignmentGrader::new(lesson).unwrap();
     let grade = |from| {
         let run = Arc::new(Recording::new(Setup::new(3, 9), StartState::Empty));
         let works = vec![SubmittedSolution { step: 1, goals: vec![0], from, run }];
@@ -151,7 +153,7 @@ fn a_block_keeps_the_first_defaults_and_presets_unless_it_opts_in() {
 
         // The page's workers get only the text.
         let experiment =
-            parse_presented(&lesson("")).unwrap().1.steps[0].measure.as_ref().unwrap().experiment().unwrap();
+            parse(&lesson("")).unwrap().steps[0].scene.measure.as_ref().unwrap().experiment().unwrap();
         assert_eq!(Experiment::parse(&experiment.text()).unwrap().settings(), experiment.settings());
     }
 }

@@ -3,7 +3,7 @@
 use crate::common::folders::read_visible;
 use std::sync::Arc;
 use wavetank::learn::grade::{AssignmentGrader, StudentGrade, TaskGradingOutcome};
-use wavetank::learn::lesson::{LessonScript, parse, parse_presented};
+use wavetank::learn::lesson::{LessonScript, parse};
 use wavetank::learn::progress::{
     CourseProgress, LessonProgress, ProgressFileIntegrity, RecordedAnswer, SubmittedSolution,
 };
@@ -14,9 +14,8 @@ const VOTES: &str = include_str!("../../../static/earlier-lessons/en/votes.md");
 
 /// Returns the progress of a learner who plays each first solution, and answers as `choose` says.
 fn done(text: &str, choose: impl Fn(usize, usize) -> usize) -> LessonProgress {
-    let (lesson, presentation) = parse_presented(text).unwrap();
-    let mut progress =
-        LessonProgress { lesson: presentation.progress_name("votes"), ..LessonProgress::default() };
+    let lesson = parse(text).unwrap();
+    let mut progress = LessonProgress { lesson: lesson.progress_name("votes"), ..LessonProgress::default() };
     for (number, step) in lesson.steps.iter().enumerate() {
         let mut run = lesson.opening(number).unwrap();
         step.play_predicted_event(&mut run).unwrap();
@@ -62,8 +61,8 @@ fn honest_and_tampered_exports_of_every_lesson_get_the_right_verdict() {
     let files = ["static/lessons/en", "static/earlier-lessons/en"].into_iter().flat_map(read_visible);
     let mut exports = 0;
     for path in files.map(|file| file.path()).filter(|path| !path.ends_with("index.json")) {
-        let (lesson, presentation) = parse_presented(&std::fs::read_to_string(&path).unwrap()).unwrap();
-        let assignment = AssignmentGrader::presented(lesson.clone(), presentation).unwrap();
+        let lesson = parse(&std::fs::read_to_string(&path).unwrap()).unwrap();
+        let assignment = AssignmentGrader::new(lesson.clone()).unwrap();
         for (place, number) in assignment.tasks().enumerate() {
             let (step, mut begun) = (&lesson.steps[number], lesson.opening(number).unwrap());
             step.play_predicted_event(&mut begun).unwrap();
@@ -81,7 +80,7 @@ fn honest_and_tampered_exports_of_every_lesson_get_the_right_verdict() {
                     .remove(place)
             };
             // The solution to an experiment step is its slider's position.
-            if let Some(measure) = &assignment.presentation().steps[number].measure {
+            if let Some(measure) = &assignment.lesson().steps[number].scene.measure {
                 let solution = measure.solution().unwrap().parse().unwrap();
                 assert_eq!(
                     verdict_from(begun.recording(), solution),
@@ -209,7 +208,7 @@ fn the_docs_show_what_a_class_looks_like() {
         std::fs::write(folder.join(format!("{name}.json")), edit(record.to_file())).unwrap();
     };
     let elections = include_str!("../../../static/lessons/en/elections.md");
-    let lesson = parse_presented(elections).unwrap().1.progress_name("elections");
+    let lesson = parse(elections).unwrap().progress_name("elections");
     let wrong = |step, right| if step == 1 { right } else { usize::from(right == 0) };
     let ada = LessonProgress { lesson: lesson.clone(), ..done(elections, |_, right| right) };
     let bob = LessonProgress { lesson, ..done(elections, wrong) };
@@ -234,8 +233,8 @@ fn a_task_keeps_its_points_if_this_release_reads_its_start_differently() {
     };
     // Release 0.7 took the quotes for a part of the value.
     let stored = done(&lesson(r#""\"red\"""#), |_, right| right);
-    let (today, shown) = parse_presented(&lesson("\"red\"")).unwrap();
-    let grader = AssignmentGrader::presented(today, shown).unwrap();
+    let today = parse(&lesson("\"red\"")).unwrap();
+    let grader = AssignmentGrader::new(today).unwrap();
     assert_eq!(grader.grade(&stored).tasks, [TaskGradingOutcome::Elsewhere]);
     assert_eq!(grader.grade_carried(&mut stored.into()).tasks, [TaskGradingOutcome::Reached]);
 }

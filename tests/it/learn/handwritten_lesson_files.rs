@@ -15,7 +15,7 @@ fn outline(lesson: &Lesson) -> String {
         format!(
             "{:?}",
             (
-                &step.prose,
+                &step.prose(),
                 &step.tools,
                 choices.collect::<Vec<_>>(),
                 step.goals.len(),
@@ -64,7 +64,7 @@ fn ordinary_teaching_text_is_prose() {
     let text = "Wait [150, 300] ms for log[3], 2 * 3 * 4 \\[S9].\n\nSee [the paper](https://raft.github.io/raft.pdf).\n\n- one\n- two\n\n```go\nif x {\n  y()\n}\n```";
     let lesson = parse(&LESSON.replace("One last question.", text)).unwrap();
     let prose: Vec<String> =
-        lesson.steps[3].prose.iter().map(wavetank::learn::markdown::to_plain_text).collect();
+        lesson.steps[3].prose().iter().map(wavetank::learn::markdown::to_plain_text).collect();
     let link = "See the paper (https://raft.github.io/raft.pdf).";
     assert_eq!(
         prose,

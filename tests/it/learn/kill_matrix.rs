@@ -153,7 +153,7 @@ fn an_experiment_names_a_property_only_if_its_recording_violates_it() {
         let is_violated = falls.iter().any(|fall| fall.event.is_some());
         assert_eq!(costs_only_availability(row.rule), !is_violated, "{}", row.name());
         let lesson = experiment(&recording(row), &[row.rule], property, None, None);
-        for text in [lesson.title, format!("{:?}", lesson.steps[0].prose)] {
+        for text in [lesson.title, format!("{:?}", lesson.steps[0].prose())] {
             assert_eq!(text.contains(&property.to_string()), is_violated, "{}: {text}", row.name());
         }
     }

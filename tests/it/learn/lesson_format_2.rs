@@ -1,6 +1,6 @@
 //! What `format: 2` adds to a lesson file, and that files without it stay as they were.
 
-use wavetank::learn::lesson::{LessonPresentation, judge_presented, parse_presented};
+use wavetank::learn::lesson::{judge, parse};
 
 const START: &str = "Go.\n\n```start\nservers 3\nmanual\n```\n";
 const TWO_GOALS: &str = "tools: crash, restart\ngoal: Down :: not up(S1)\ngoal: Back :: up(S1) and once(not up(S1))\n\
@@ -11,8 +11,7 @@ fn file(head: &str, step: &str) -> String {
 }
 
 fn lesson_errors(text: &str) -> String {
-    let errors = parse_presented(text)
-        .map_or_else(|errors| errors, |(lesson, shown)| judge_presented(&lesson, &shown));
+    let errors = parse(text).map_or_else(|errors| errors, |lesson| judge(&lesson));
     errors.iter().map(ToString::to_string).collect()
 }
 
@@ -26,20 +25,20 @@ fn goals_hold_at_once_only_in_format_2_and_unless_they_are_kept() {
 #[test]
 fn a_file_without_the_line_keeps_its_prose() {
     let text = "# A\nminutes: 1\n\nFormat: free.\n\nShow: everything.\n\nDo: nothing.\n";
-    let (lesson, presentation) = parse_presented(text).unwrap();
-    assert_eq!((lesson.steps[0].prose.len(), presentation.is_format_2), (3, false));
-    assert_eq!(presentation.steps, LessonPresentation::plain(&lesson).steps);
+    let lesson = parse(text).unwrap();
+    assert_eq!((lesson.steps[0].prose().len(), lesson.sets_up_screen), (3, false));
+    assert_eq!((&lesson.steps[0].scene, &lesson.steps[0].tools), (&Default::default(), &None));
 }
 
 #[test]
 fn values_last_until_the_next_start_and_neither_they_nor_an_order_change_the_version() {
-    let parse = |lines: &str| {
+    let read = |lines: &str| {
         let steps = format!("ask: A?\n- [x] a\n- [ ] b\n{lines}because: B.\n\n---\n\nOn.\n\n---\n\n{START}");
-        parse_presented(&file("format: 2\n", &steps)).unwrap().1
+        parse(&file("format: 2\n", &steps)).unwrap()
     };
-    let (plain, dressed) = (parse(""), parse("order: 2, 1\nvalues: 1 of term 1 is x = 1\n"));
-    assert_eq!(dressed.steps.iter().map(|step| step.values.len()).collect::<Vec<_>>(), [1, 1, 0]);
-    assert_eq!([&plain.steps[0].order, &dressed.steps[0].order], [&[0, 1], &[1, 0]]);
+    let (plain, dressed) = (read(""), read("order: 2, 1\nvalues: 1 of term 1 is x = 1\n"));
+    assert_eq!(dressed.steps.iter().map(|step| step.scene.values.len()).collect::<Vec<_>>(), [1, 1, 0]);
+    assert_eq!([&plain, &dressed].map(|it| it.steps[0].question.clone().unwrap().order), [[0, 1], [1, 0]]);
     assert_eq!(plain.version, dressed.version);
 }
 
@@ -74,7 +73,7 @@ fn a_mistake_is_named_with_what_to_write() {
 #[test]
 fn the_version_follows_steps_conditions_and_answers_but_not_words() {
     let text = file("format: 2\n", &format!("ask: Is it?\n- [x] Yes\n- [ ] No\nbecause: So.\n{TWO_GOALS}"));
-    let version = |text: &str| parse_presented(text).unwrap().1.version;
+    let version = |text: &str| parse(text).unwrap().version;
     assert_eq!(version(&text.replace("Go.", "Go on,\nand on.\n\nshow: rows")), version(&text));
     for (old, new) in [
         ("Go.", "First.\n\n---\n\nGo."),

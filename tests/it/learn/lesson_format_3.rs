@@ -1,6 +1,6 @@
 //! What `format: 3` changes, and what the checker says in each format.
 
-use wavetank::learn::lesson::{LessonCheck, LessonError, check_lesson, parse_presented, without_solutions};
+use wavetank::learn::lesson::{LessonCheck, LessonError, check_lesson, parse, without_solutions};
 use wavetank::learn::markdown::to_plain_text;
 
 const START: &str = "```start\nservers 3\nmanual\n```\n";
@@ -95,7 +95,7 @@ fn a_key_that_the_simulation_refutes_is_an_error_in_every_format() {
             let LessonCheck { errors, warnings, .. } = check(&text);
             assert_eq!((quote_lines(&text, &errors), warnings), (vec![line], vec![]), "{text}");
             assert!(errors[0].sentence().contains(message), "{text}: {}", errors[0]);
-            assert!(parse_presented(&text).is_ok() && without_solutions(&text).is_err(), "{text}");
+            assert!(parse(&text).is_ok() && without_solutions(&text).is_err(), "{text}");
         }
     }
 }
@@ -146,14 +146,14 @@ fn the_spaces_of_a_proposal_are_ignored_only_in_format_3() {
 
 #[test]
 fn a_history_in_a_block_without_a_name_stays_code() {
-    assert_eq!(parse_presented(&file(2, "```\nwrite x 1\nread x\n```")).unwrap().0.steps[0].prose.len(), 2);
+    assert_eq!(parse(&file(2, "```\nwrite x 1\nread x\n```")).unwrap().steps[0].prose().len(), 2);
 }
 
 #[test]
 fn an_experiment_has_todays_defaults_only_in_format_3() {
     let has_old_defaults = |format| {
-        let (_, presentation) = parse_presented(&file(format, "PLOT ")).unwrap();
-        presentation.steps[0].measure.as_ref().unwrap().experiment().unwrap().text().contains("defaults=1")
+        let lesson = parse(&file(format, "PLOT ")).unwrap();
+        lesson.steps[0].scene.measure.as_ref().unwrap().experiment().unwrap().text().contains("defaults=1")
     };
     assert_eq!([2, 3].map(has_old_defaults), [true, false]);
 }
@@ -165,8 +165,7 @@ fn no_step_of_format_3_has_another_number_than_its_place() {
 
 #[test]
 fn the_format_is_part_of_the_version_and_comments_are_not() {
-    let versions =
-        |text: String| parse_presented(&text).map(|(_, it)| [it.version, it.students_version]).unwrap();
+    let versions = |text: String| parse(&text).map(|it| [it.version, it.students_version]).unwrap();
     let body = "START QUESTION ---\nOn.\n\nPLOT ";
     let [old, new] = [2, 3].map(|format| versions(file(format, body)));
     assert!(old[0] != new[0] && old[1] != new[1]);
@@ -176,7 +175,7 @@ fn the_format_is_part_of_the_version_and_comments_are_not() {
 #[test]
 fn a_sentence_goes_on_in_the_next_line_only_in_format_3() {
     let body = "ask: Is\nit?\n- [x] Yes,\n  it is.\n  > Quite\n  > *very\n  > right*.\n- [ ] No\n  because: It is\n  so.\n  points: 2";
-    let (lesson, presentation) = parse_presented(&file(3, body)).unwrap();
+    let lesson = parse(&file(3, body)).unwrap();
     let question = lesson.steps[0].question.as_ref().unwrap();
     let texts = [
         &question.text,
@@ -185,7 +184,7 @@ fn a_sentence_goes_on_in_the_next_line_only_in_format_3() {
         &question.because,
     ];
     assert_eq!(texts.map(to_plain_text), ["Is it?", "Yes, it is.", "Quite very right.", "It is so."]);
-    assert_eq!((lesson.steps[0].prose.len(), presentation.steps[0].question_points), (1, Some(2)));
+    assert_eq!((lesson.steps[0].prose().len(), lesson.steps[0].question_points()), (1, Some(2)));
     assert!(
         without_solutions(&file(3, body))
             .unwrap()
@@ -220,7 +219,7 @@ fn no_part_of_a_reply_or_reason_reaches_the_students() {
     ] {
         let copy = without_solutions(&file(format, body)).unwrap();
         assert!(!copy.contains("secret"), "{copy}");
-        assert_eq!(parse_presented(&copy).unwrap().1.links.len(), usize::from(body.contains("paper")));
+        assert_eq!(parse(&copy).unwrap().links.len(), usize::from(body.contains("paper")));
     }
 }
 
@@ -239,7 +238,7 @@ fn the_students_copy_has_every_block_and_no_comment_or_condition() {
             copy.contains("```measure\ncommit\n```") && copy.contains("- [ ] a\n- [ ] Role::Leader\n"),
             "{copy}"
         );
-        assert_eq!(to_plain_text(&parse_presented(&copy).unwrap().0.steps[2].prose[0]), "Crash it.");
+        assert_eq!(to_plain_text(&parse(&copy).unwrap().steps[2].prose()[0]), "Crash it.");
     }
 }
 
@@ -338,8 +337,8 @@ fn a_lesson_means_the_same_after_another_editor_has_saved_it() {
         "| a | b |\n|---|---|\n| 1 | 2 |\n\n- one\n  - *two*\n\nWrapped\ntext.\n\nSTART QUESTION points: 2\nTASK ",
     );
     let meaning = |text: &str| {
-        let (_, presentation) = parse_presented(text).unwrap();
-        (presentation.version, presentation.steps[0].blocks.clone(), check(text))
+        let lesson = parse(text).unwrap();
+        (lesson.version, lesson.steps[0].blocks.clone(), check(text))
     };
     for (ours, theirs) in [
         ("\n", "\r\n"),

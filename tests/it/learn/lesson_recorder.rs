@@ -151,7 +151,7 @@ fn what_an_author_types_stays_text() {
     draft.title = "A\nminutes: 0".into();
     let text = draft.to_markdown().unwrap();
     let lesson = parse(&text).unwrap_or_else(|errors| panic!("{}\n{text}", errors[0]));
-    assert_eq!((lesson.steps.len(), lesson.steps[0].prose.len()), (2, 7));
+    assert_eq!((lesson.steps.len(), lesson.steps[0].prose().len()), (2, 7));
     assert_eq!(lesson.title, "A minutes: 0");
     assert_eq!(judge(&lesson), []);
 }

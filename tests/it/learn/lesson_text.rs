@@ -1,6 +1,6 @@
 //! The Markdown of lessons and courses.
 
-use wavetank::learn::lesson::{InlineSpan, Paragraph, check_lesson, parse, parse_presented};
+use wavetank::learn::lesson::{InlineSpan, Paragraph, check_lesson, parse};
 use wavetank::learn::markdown::{Block, LinkTarget, parse_blocks};
 
 /// Writes spans in a notation that shows their kinds.
@@ -67,7 +67,7 @@ fn markdown_is_rendered_in_old_and_new_formats() {
     ];
     for (text, expected) in table {
         for text in [2, 3].map(|format| lesson(format, text)) {
-            assert_eq!(outline(&parse_presented(&text).unwrap().1.steps[0].blocks), expected);
+            assert_eq!(outline(&parse(&text).unwrap().steps[0].blocks), expected);
             let check = check_lesson(&text, false, &mut |_| {});
             assert_eq!([check.errors, check.warnings].concat(), [], "{text}");
         }
@@ -76,8 +76,7 @@ fn markdown_is_rendered_in_old_and_new_formats() {
 
 #[test]
 fn indented_text_is_code_only_in_format_3() {
-    let read =
-        |format| outline(&parse_presented(&lesson(format, "A\n\n    [S1] leads")).unwrap().1.steps[0].blocks);
+    let read = |format| outline(&parse(&lesson(format, "A\n\n    [S1] leads")).unwrap().steps[0].blocks);
     assert_eq!([read(2), read(3)], ["A ¶ thing(S1) leads", "A ¶ code([S1] leads\n)"]);
 }
 
@@ -172,8 +171,8 @@ fn a_link_leads_to_the_web_the_page_or_a_file_and_never_to_a_script() {
 #[test]
 fn a_link_that_would_lead_elsewhere_than_written_is_reported() {
     let list_errors = |text: &str| {
-        let (lesson, shown) = parse_presented(&lesson(3, text)).unwrap();
-        let errors = wavetank::learn::lesson::judge_presented(&lesson, &shown);
+        let lesson = parse(&lesson(3, text)).unwrap();
+        let errors = wavetank::learn::lesson::judge(&lesson);
         errors.iter().map(|error| format!("{}: {}", error.line, error.what)).collect::<String>()
     };
     let first = "See [it][p].\n\n[p]: https://example.org/a\n";

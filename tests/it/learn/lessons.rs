@@ -7,8 +7,7 @@ use wavetank::check::goal::GoalMonitor;
 use wavetank::explore::{SearchStepGranularity, construct_run, new_manual_run, replay_to_state, search};
 use wavetank::learn::figure2::{PARTS, SOURCES, excerpts};
 use wavetank::learn::lesson::{
-    GeneratedQuizQuestion, InlineSpan, LEVEL_MAX, Lesson, LessonStartBlock, judge, judge_presented, parse,
-    parse_presented, question, shorten,
+    GeneratedQuizQuestion, InlineSpan, LEVEL_MAX, Lesson, LessonStartBlock, judge, parse, question, shorten,
 };
 use wavetank::raft::Rules;
 use wavetank::sim::notation::{self, ServerShorthand};
@@ -145,8 +144,8 @@ fn lesson_errors(lesson: &Lesson) -> Vec<String> {
 #[test]
 fn every_lesson_can_be_solved_as_it_says() {
     for name in names() {
-        let (lesson, presentation) = parse_presented(&text("en", name)).unwrap();
-        assert_eq!(judge_presented(&lesson, &presentation), [], "{name}");
+        let lesson = parse(&text("en", name)).unwrap();
+        assert_eq!(judge(&lesson), [], "{name}");
         assert_eq!(
             wavetank::learn::lesson::check_lesson(&text("en", name), false, &mut |_| {}).warnings,
             [],
@@ -235,7 +234,7 @@ fn a_translation_changes_the_words_and_nothing_else() {
                 language_independent_parts(&text("en", name)),
                 "{language}/{name}"
             );
-            let version = |language| parse_presented(&text(language, name)).unwrap().1.version;
+            let version = |language| parse(&text(language, name)).unwrap().version;
             assert_eq!(version(language), version("en"), "{language}/{name}");
         }
     }

@@ -2,25 +2,23 @@
 
 use super::lessons::{names, text};
 use wavetank::explore::{RpcToSend, SearchStep, SearchStepGranularity, bring_to_rest, replay};
-use wavetank::learn::lesson::{
-    LearnerStuckReason, LessonScript, Lookahead, StepPresentation, TaskAttempt, parse_presented,
-};
+use wavetank::learn::lesson::{LearnerStuckReason, LessonScript, LessonStep, Lookahead, TaskAttempt, parse};
 use wavetank::raft::ServerId;
 use wavetank::timeline::Run;
 
 struct Learner {
     run: Run,
     attempt: TaskAttempt,
-    shown: StepPresentation,
+    step: LessonStep,
 }
 
 impl Learner {
     fn new(text: &str, at: usize) -> Learner {
-        let (lesson, mut presentation) = parse_presented(text).unwrap();
+        let lesson = parse(text).unwrap();
         let mut run = lesson.opening(at).unwrap();
         lesson.steps[at].play_predicted_event(&mut run).unwrap();
-        let shown = presentation.steps.remove(at);
-        Learner { attempt: TaskAttempt::new(&run, &lesson.steps[at], &shown), run, shown }.play("")
+        let step = lesson.steps[at].clone();
+        Learner { attempt: TaskAttempt::new(&run, &step), run, step }.play("")
     }
 
     /// Begins a task in which S1 has asked S2 and S3 for their votes.
@@ -38,11 +36,11 @@ impl Learner {
     }
 
     fn is_lost(&self) -> bool {
-        self.attempt.stuck(&self.run, &self.shown) == Some(LearnerStuckReason::Lost)
+        self.attempt.stuck(&self.run, &self.step) == Some(LearnerStuckReason::Lost)
     }
 
     fn ahead(&self) -> Lookahead<'_> {
-        self.attempt.look_ahead(&self.shown, &|_| false)
+        self.attempt.look_ahead(&self.step, &|_| false)
     }
 }
 
@@ -108,7 +106,7 @@ fn a_plan_of_the_exhaustive_search_counts_only_if_the_tools_can_follow_it() {
 fn no_moment_of_any_solution_is_called_lost() {
     for name in names() {
         let text = text("en", name);
-        let (lesson, _) = parse_presented(&text).unwrap();
+        let lesson = parse(&text).unwrap();
         for (at, step) in lesson.steps.iter().enumerate().filter(|(_, step)| !step.goals.is_empty()) {
             for solution in &step.solutions {
                 assert_never_lost(Learner::new(&text, at), solution, name);
@@ -128,7 +126,7 @@ fn assert_never_lost(mut learner: Learner, solution: &LessonScript, name: &str) 
 
     while learner.run.world().is_manual() && learner.run.actions().len() < actions.len() {
         let rest = &actions[learner.run.actions().len()..];
-        let mut buttons = learner.shown.controls.iter().filter_map(|it| it.actions(&learner.run, 0).ok());
+        let mut buttons = learner.step.controls.iter().filter_map(|it| it.actions(&learner.run, 0).ok());
         let length = buttons.find(|button| rest.starts_with(button)).map_or(1, |button| button.len().max(1));
         for action in &rest[..length] {
             learner.run.act(action.clone()).unwrap();

@@ -1,6 +1,6 @@
 //! The lines and the block with which a lesson draws two majorities, or only some of its servers.
 
-use wavetank::learn::lesson::{judge_presented, parse_presented, without_solutions};
+use wavetank::learn::lesson::{judge, parse, without_solutions};
 use wavetank::raft::{ServerId, ServerSet};
 
 const BLOCK: &str = "```majorities\nS1:L2 12 c2 / S2:F2 12 / S3:F2 1\ngiven: copies of 2 of term 2\npick: voters for S3\n```\n";
@@ -11,23 +11,19 @@ fn file(steps: &[&str]) -> String {
 }
 
 fn list_errors(text: &str) -> String {
-    let errors = parse_presented(text)
-        .map_or_else(|errors| errors, |(lesson, shown)| judge_presented(&lesson, &shown));
+    let errors = parse(text).map_or_else(|errors| errors, |lesson| judge(&lesson));
     errors.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
 }
 
 #[test]
 fn an_inserted_step_changes_neither_the_version_nor_the_numbers_of_the_others() {
-    let (old, old_shown) = parse_presented(&file(&["First.\n", QUESTION, "Last.\n"])).unwrap();
+    let old = parse(&file(&["First.\n", QUESTION, "Last.\n"])).unwrap();
     let text = file(&["First.\n", &format!("New.\n\ninserted: 4\n{BLOCK}"), QUESTION, "Last.\n"]);
     assert_eq!(list_errors(&text), "");
 
-    let (new, new_shown) = parse_presented(&text).unwrap();
-    assert_eq!(
-        (&new_shown.version, &new_shown.students_version),
-        (&old_shown.version, &old_shown.students_version)
-    );
-    assert!(old.steps.iter().zip(&new.steps).all(|(old, new)| old.prose == new.prose));
+    let new = parse(&text).unwrap();
+    assert_eq!((&new.version, &new.students_version), (&old.version, &old.students_version));
+    assert!(old.steps.iter().zip(&new.steps).all(|(old, new)| old.prose() == new.prose()));
     assert_eq!(new.reading_order(), [0, 3, 1, 2]);
 }
 
@@ -35,9 +31,9 @@ fn an_inserted_step_changes_neither_the_version_nor_the_numbers_of_the_others() 
 fn an_experiment_continues_after_an_inserted_step() {
     let plot = "Plot.\n\n```measure\ncommit\ntrials=1\n```\n";
     let inserted = format!("New.\n\ninserted: 3\n{BLOCK}");
-    let [old, new] = [vec![plot, "Last.\n"], vec![plot, &inserted, "Last.\n"]]
-        .map(|steps| parse_presented(&file(&steps)).unwrap().1);
-    assert!(new.steps[1].measure.is_some() && new.version == old.version);
+    let [old, new] =
+        [vec![plot, "Last.\n"], vec![plot, &inserted, "Last.\n"]].map(|steps| parse(&file(&steps)).unwrap());
+    assert!(new.steps[1].scene.measure.is_some() && new.version == old.version);
 }
 
 #[test]
@@ -51,16 +47,13 @@ fn the_students_copy_keeps_the_drawings_and_loses_the_answers() {
     let copy = without_solutions(&text).unwrap();
     assert_eq!(copy.matches(BLOCK).count(), 2, "{copy}");
     assert!(!copy.contains("because") && !copy.contains("[x]"), "{copy}");
-    assert_eq!(parse_presented(&copy).unwrap().0.reading_order(), [0, 3, 1, 2]);
+    assert_eq!(parse(&copy).unwrap().reading_order(), [0, 3, 1, 2]);
 }
 
 #[test]
 fn a_block_without_the_keywords_stays_code_for_the_reader() {
     let text = file(&["Text.\n\n```majorities\n3 of 5\n```\n"]);
-    assert_eq!(
-        (list_errors(&text).as_str(), parse_presented(&text).unwrap().0.steps[0].prose.len()),
-        ("", 2)
-    );
+    assert_eq!((list_errors(&text).as_str(), parse(&text).unwrap().steps[0].prose().len()), ("", 2));
 }
 
 #[test]
@@ -125,8 +118,8 @@ fn a_picking_task_concludes_after_a_success_or_enough_tries() {
     ] {
         let step =
             format!("Try.\n\n```majorities\n{state}\ngiven: copies of 1 of term 1\npick: {pick}\n```\n");
-        let (_, shown) = parse_presented(&file(&[&step])).unwrap();
-        let overlap = shown.steps[0].majorities.as_ref().unwrap().compare().unwrap();
+        let lesson = parse(&file(&[&step])).unwrap();
+        let overlap = lesson.steps[0].scene.majorities.as_ref().unwrap().compare().unwrap();
         let read = |digits: &str| digits.bytes().filter_map(|digit| ServerId::new(digit - b'0')).collect();
         let tried: Vec<ServerSet> = tries.split(' ').map(read).collect();
 

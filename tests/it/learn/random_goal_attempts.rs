@@ -3,15 +3,13 @@
 
 use super::lessons::{names, text};
 use wavetank::check::goal::GoalMonitor;
-use wavetank::learn::lesson::{
-    LearnerStuckReason, LessonStep, LessonTask, StepPresentation, TaskAttempt, parse_presented,
-};
+use wavetank::learn::lesson::{LearnerStuckReason, LessonStep, LessonTask, TaskAttempt, parse};
 use wavetank::raft::Timer;
 use wavetank::sim::Action;
 use wavetank::timeline::{ReplayCursor, Run};
 
 /// Returns the moves that a step offers now, each as a list of actions. An empty list lets time pass.
-fn moves(run: &Run, shown: &StepPresentation, task: &LessonTask) -> Vec<Vec<Action>> {
+fn moves(run: &Run, step: &LessonStep, task: &LessonTask) -> Vec<Vec<Action>> {
     let world = run.world();
     let mut singles = vec![("heal", Action::Heal), ("manual", Action::Manual { on: !world.is_manual() })];
     for server in world.ids() {
@@ -35,14 +33,14 @@ fn moves(run: &Run, shown: &StepPresentation, task: &LessonTask) -> Vec<Vec<Acti
         singles.extend([("deliver", Action::Deliver { message }), ("drop", Action::Drop { message })]);
         singles.extend([("hold", Action::Hold { message }), ("release", Action::Release { message })]);
     }
-    let is_offered = |tool: &str| shown.tools.as_ref().is_none_or(|tools| tools.iter().any(|it| it == tool));
+    let is_offered = |tool: &str| step.tools.as_ref().is_none_or(|tools| tools.iter().any(|it| it == tool));
     singles.retain(|(tool, action)| {
         is_offered(tool) && task.forbids(action).is_none() && world.check(action).is_ok()
     });
     let value = |control: &wavetank::learn::lesson::LessonButtonOrSlider| {
         control.range.as_ref().map_or(0, |range| *range.end())
     };
-    let buttons = shown.controls.iter().filter_map(|control| control.actions(run, value(control)).ok());
+    let buttons = step.controls.iter().filter_map(|control| control.actions(run, value(control)).ok());
     let waiting = (!world.is_manual()).then(Vec::new);
     singles.into_iter().map(|(_, action)| vec![action]).chain(buttons).chain(waiting).collect()
 }
@@ -74,10 +72,9 @@ fn no_tick_disagrees_with_its_goal_and_no_dead_end_is_silent() {
     let seeds = if std::env::var_os("WAVETANK_LONG").is_some() { 40 } else { 3 };
     let (mut solved, mut stuck) = (0, 0);
     for name in names() {
-        let (lesson, presentation) = parse_presented(&text("en", name)).unwrap();
+        let lesson = parse(&text("en", name)).unwrap();
         for (at, step) in lesson.steps.iter().enumerate().filter(|(_, step)| !step.goals.is_empty()) {
-            let (shown, task, mut first) =
-                (&presentation.steps[at], lesson.task(at).unwrap(), lesson.opening(at).unwrap());
+            let (task, mut first) = (lesson.task(at).unwrap(), lesson.opening(at).unwrap());
             step.play_predicted_event(&mut first).unwrap();
             for seed in 0..seeds {
                 let mut state: u64 = seed * 1000 + at as u64;
@@ -86,10 +83,10 @@ fn no_tick_disagrees_with_its_goal_and_no_dead_end_is_silent() {
                         state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
                     (state >> 33) as usize % count
                 };
-                let (mut runs, mut attempt) = (vec![first.clone()], TaskAttempt::new(&first, step, shown));
+                let (mut runs, mut attempt) = (vec![first.clone()], TaskAttempt::new(&first, step));
                 for turn in 0..16 {
                     let mut run = runs[runs.len() - 1].clone();
-                    let offered = moves(&run, shown, &task);
+                    let offered = moves(&run, step, &task);
                     match random(12) {
                         0 => runs.truncate(1),
                         1 => runs.truncate((runs.len() - 1).max(1)),
@@ -104,10 +101,13 @@ fn no_tick_disagrees_with_its_goal_and_no_dead_end_is_silent() {
                     attempt.follow(run, u64::MAX);
                     let holds = truth(run, step);
                     assert_eq!(attempt.watch().holds()[..holds.len()], holds, "{place}");
-                    let (is_solved, why) = (attempt.solution().is_some(), attempt.stuck(run, shown));
-                    assert!(is_solved || holds.contains(&false) || shown.kept.contains(&true), "{place}");
+                    let (is_solved, why) = (attempt.solution().is_some(), attempt.stuck(run, step));
+                    assert!(
+                        is_solved || holds.contains(&false) || step.goals.iter().any(|goal| goal.is_kept),
+                        "{place}"
+                    );
                     assert!(runs.len() > 1 || !is_solved && why.is_none(), "{place}: {why:?} at the start");
-                    let has_move = !moves(run, shown, &task).is_empty();
+                    let has_move = !moves(run, step, &task).is_empty();
                     assert!(is_solved || has_move || why.is_some(), "{place}: a silent dead end");
                     solved += usize::from(is_solved);
                     stuck += usize::from(matches!(why, Some(LearnerStuckReason::Wrong(_))));
@@ -122,13 +122,13 @@ fn no_tick_disagrees_with_its_goal_and_no_dead_end_is_silent() {
 fn an_attempt_without_a_move_left_is_reported() {
     let text = "# A\nformat: 2\nminutes: 1\n\nGo.\n\n```start\nservers 2\nmanual\ntimeout S1\n```\ntools: deliver, drop\n\
                 goal: S1 leads :: leaders = 1\n```solution\nexchange S1 S2\n```\n```wrong\ndrop S1 S2\n```\n";
-    let (lesson, presentation) = parse_presented(text).unwrap();
-    let (mut run, step, shown) = (lesson.opening(0).unwrap(), &lesson.steps[0], &presentation.steps[0]);
-    let mut attempt = TaskAttempt::new(&run, step, shown);
-    assert_eq!(attempt.stuck(&run, shown), None);
+    let lesson = parse(text).unwrap();
+    let (mut run, step) = (lesson.opening(0).unwrap(), &lesson.steps[0]);
+    let mut attempt = TaskAttempt::new(&run, step);
+    assert_eq!(attempt.stuck(&run, step), None);
     step.wrong_ways[0].perform(&mut run).unwrap();
     attempt.follow(&run, u64::MAX);
-    assert_eq!(attempt.stuck(&run, shown), Some(LearnerStuckReason::NoMove));
+    assert_eq!(attempt.stuck(&run, step), Some(LearnerStuckReason::NoMove));
 }
 
 #[test]
@@ -138,11 +138,11 @@ fn an_attempt_that_waits_in_vain_is_reported() {
         ("stale-read", 3_000_000, LearnerStuckReason::TooLong),
         ("twice", 20_000, LearnerStuckReason::Wrong(0)),
     ] {
-        let (lesson, presentation) = parse_presented(&text("en", name)).unwrap();
-        let (mut run, shown) = (lesson.opening(0).unwrap(), &presentation.steps[0]);
-        let mut attempt = TaskAttempt::new(&run, &lesson.steps[0], shown);
+        let lesson = parse(&text("en", name)).unwrap();
+        let (mut run, step) = (lesson.opening(0).unwrap(), &lesson.steps[0]);
+        let mut attempt = TaskAttempt::new(&run, step);
         run.run_until(run.world().now_us() + wait_us);
         attempt.follow(&run, u64::MAX);
-        assert_eq!(attempt.stuck(&run, shown), Some(reason), "{name}");
+        assert_eq!(attempt.stuck(&run, step), Some(reason), "{name}");
     }
 }

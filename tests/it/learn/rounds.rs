@@ -2,7 +2,7 @@
 
 use wavetank::console::{ConsoleOutput, ConsoleShell};
 use wavetank::learn::lesson::scenario::{Scenario, play};
-use wavetank::learn::lesson::{judge_presented, parse_presented};
+use wavetank::learn::lesson::{judge, parse};
 use wavetank::sim::Setup;
 use wavetank::timeline::Run;
 
@@ -390,8 +390,8 @@ fn a_lesson_has_the_rounds_too() {
              replicate S1 to S2\ncrash leader\nexpect {expected}\n```\ntools: elect\n\
              goal: S2 leads :: role(S2) = leader\n```solution\nelect S2 by S3\n```\n"
         );
-        let (lesson, shown) = parse_presented(&text).unwrap();
-        Vec::from_iter(judge_presented(&lesson, &shown).iter().map(ToString::to_string)).concat()
+        let lesson = parse(&text).unwrap();
+        Vec::from_iter(judge(&lesson).iter().map(ToString::to_string)).concat()
     };
     assert_eq!(lesson("log(S2) = 1"), "");
     assert!(lesson("log(S3) = 1").contains("does not hold"));

@@ -3,7 +3,7 @@
 use wavetank::console::{ClientRequest, Command, ConsoleOutput, ConsoleShell, FieldLine, ServerRef, parse};
 use wavetank::kv::Op;
 use wavetank::learn::lesson::scenario::{Scenario, play};
-use wavetank::learn::lesson::{check_lesson, judge_presented, parse_presented};
+use wavetank::learn::lesson::{self, check_lesson, judge};
 use wavetank::learn::what_if::Transcript;
 use wavetank::sim::{Action, Setup};
 use wavetank::timeline::Run;
@@ -56,16 +56,16 @@ fn in_file(line: &str) -> Vec<Action> {
 }
 
 fn in_lesson(format: u8, line: &str) -> Vec<Action> {
-    let (lesson, _) = parse_presented(&lesson(format, line)).unwrap_or_else(|why| panic!("{line}: {why:?}"));
+    let lesson = lesson::parse(&lesson(format, line)).unwrap_or_else(|why| panic!("{line}: {why:?}"));
     let mut run = Run::new(&Setup::new(5, 1)).unwrap();
     lesson.steps[0].opening.as_ref().unwrap().script.perform(&mut run).unwrap();
     actions(&run)
 }
 
 fn in_button(line: &str) -> Vec<Action> {
-    let (_, shown) = parse_presented(&format!("{}do: Go :: {line}\n", lesson(3, ""))).unwrap();
+    let with_button = lesson::parse(&format!("{}do: Go :: {line}\n", lesson(3, ""))).unwrap();
     let run = played(START).run;
-    [actions(&run), shown.steps[0].controls[0].actions(&run, 0).unwrap()].concat()
+    [actions(&run), with_button.steps[0].controls[0].actions(&run, 0).unwrap()].concat()
 }
 
 fn warnings(script: &str) -> Vec<(usize, String)> {
@@ -151,7 +151,7 @@ fn a_value_that_needs_quotes_is_refused_everywhere() {
             parse(line).unwrap_err().to_string(),
             FieldLine::read(line).unwrap_err().to_string(),
             play(&format!("{START}\n{line}"), &Setup::new(5, 1)).err().unwrap().to_string(),
-            parse_presented(&lesson(3, line)).unwrap_err()[0].to_string(),
+            lesson::parse(&lesson(3, line)).unwrap_err()[0].to_string(),
         ];
         assert!(errors.iter().all(|error| error.contains(why)), "{line}: {errors:?}");
     }
@@ -285,8 +285,8 @@ fn text_that_a_release_took_stays_text() {
         "wait = 5",
     ] {
         let text = format!("# A\nformat: 3\nminutes: 1\n\nRead this.\n\n```\n{code}\n```\n");
-        let (lesson, shown) = parse_presented(&text).unwrap_or_else(|why| panic!("{code}: {why:?}"));
-        assert_eq!(judge_presented(&lesson, &shown), [], "{code}");
+        let lesson = lesson::parse(&text).unwrap_or_else(|why| panic!("{code}: {why:?}"));
+        assert_eq!(judge(&lesson), [], "{code}");
     }
 }
 

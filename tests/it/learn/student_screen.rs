@@ -1,6 +1,6 @@
 //! What the checker says of the screen that a student gets.
 
-use wavetank::learn::lesson::{ShownLesson, check_lesson, parse_presented, without_solutions};
+use wavetank::learn::lesson::{ShownLesson, check_lesson, parse, without_solutions};
 
 const START: &str = "```start\nS1:L1 / S2:F1 v1 / S3:F1 v1\n```\n";
 
@@ -29,7 +29,6 @@ fn a_solution_has_to_work_with_the_values_of_the_controls() {
         ("do: Crash :: kill S3\ntools: kill", down, "kill S2", None),
         ("do: Write :: client S1 x = 1", stored, "client S1 x = 42\nwait 500ms", Some("client S1 x = 42")),
         ("tools: client", stored, "client S1 x = 42\nwait 500ms", None),
-        ("tools: kill", stored, "x = 42\nwait 500ms", Some("x = 42")),
         ("tools: write-here", "result(S1) = done", "client S1 x?\nwait 500ms", Some("client S1 x?")),
         (&format!("{slider}\ntools: kill"), down, "option loss 30%\nkill S2", None),
         (&format!("{slider}\ntools: kill"), down, "option loss 80%\nkill S2", Some("option loss 80%")),
@@ -54,12 +53,12 @@ fn a_step_without_a_task_can_hide_its_picture() {
     let text = format!(
         "# T\nformat: 2\nminutes: 1\n\nOne.\n\n{START}show: rows\n\n---\n\nTwo.\n\nshow: none\n\n---\n\nThree.\n"
     );
-    let (_, presentation) = parse_presented(&text).unwrap();
-    assert!(presentation.steps.iter().map(|step| step.hides_picture).eq([false, true, false]));
-    assert_eq!(presentation.steps[2].layers, Some(vec!["rows"]));
+    let lesson = parse(&text).unwrap();
+    assert!(lesson.steps.iter().map(|step| step.scene.hides_picture).eq([false, true, false]));
+    assert_eq!(lesson.steps[2].scene.layers, Some(vec!["rows"]));
 
     let task = write_task("tools: kill\nshow: none", "leaders = 0", "kill S1");
-    assert!(parse_presented(&task).unwrap_err()[0].to_string().contains("needs its picture"));
+    assert!(parse(&task).unwrap_err()[0].to_string().contains("needs its picture"));
 }
 
 #[test]

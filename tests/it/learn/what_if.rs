@@ -177,10 +177,10 @@ fn a_script_stops_before_an_impossible_line_and_keeps_the_rest() {
 #[test]
 fn comments_lead_the_captions_unless_they_are_part_of_a_value() {
     let played =
-        play("# First; # Then?; elect S1; expect leaders = 1; propose S1 x = 1 # kept; crash S1 # Gone");
+        play("# First; # Then?; elect S1; expect leaders = 1; propose S1 x = '1 # kept'; crash S1 # Gone");
     let captions = Vec::from_iter(played.captions().into_iter().map(|step| step.text));
     assert!(captions[0].starts_with("First.\nThen? S1 becomes leader"), "{captions:?}");
-    assert!(captions[1].starts_with("S1") && !played.lines[4].warnings.is_empty(), "{captions:?}");
+    assert!(captions[1].starts_with("S1") && captions[1].contains("1 # kept"), "{captions:?}");
     assert!(captions[2].starts_with("Gone.\nS1 crashes"), "{captions:?}");
     assert_eq!(played.count_done(played.captions()[0].until), 4);
 }

@@ -5,7 +5,7 @@ use super::help::CommandHelp;
 use super::manual_commands::InFlightMessageAction;
 use super::membership::MembershipChange;
 use super::option_commands::RunOptionValue;
-use super::rounds::Round;
+use super::rounds::RoundCommand;
 use super::server_ref::{EndpointRef, ServerRef};
 use super::site_commands::SiteCommand;
 use super::tokenizer::abbreviate;
@@ -89,7 +89,7 @@ pub enum Command {
     /// Delivers the oldest message from the first endpoint to the second, and then the oldest one back.
     Exchange(EndpointRef, EndpointRef),
     /// Plays a whole election, replication or retry.
-    Round(Round),
+    Round(RoundCommand),
 
     // Membership.
     /// Asks this server, or else the leader, to change the configuration. New servers are booted first.

@@ -23,7 +23,7 @@ use replication::Replication;
 use stage::{Stage, raft_message};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Round {
+pub enum RoundCommand {
     /// Without `voters`, all are asked.
     Elect {
         candidate: ServerRef,
@@ -47,10 +47,10 @@ pub enum Round {
     Retry(ClientId),
 }
 
-impl Round {
+impl RoundCommand {
     /// Whether the round needs manual mode, in which the messages wait for it.
     pub(crate) fn stops_time(&self) -> bool {
-        *self != Round::DropAll
+        *self != RoundCommand::DropAll
     }
 
     pub(super) fn execute(&self, executor: &mut ConsoleActionExecutor) -> Vec<ConsoleOutput> {
@@ -76,20 +76,20 @@ impl Round {
         let resolve =
             |servers: &Option<Vec<ServerRef>>| servers.as_deref().map(|it| names.all(it)).transpose();
         match *self {
-            Round::Elect { candidate, ref voters } => {
+            RoundCommand::Elect { candidate, ref voters } => {
                 election::elect(stage, names.one(candidate)?, resolve(voters)?)
             }
-            Round::Replicate { leader, ref followers, up_to, is_unanswered, is_unconfirmed } => {
+            RoundCommand::Replicate { leader, ref followers, up_to, is_unanswered, is_unconfirmed } => {
                 let leader = names.one(leader)?;
                 Replication { leader, followers: resolve(followers)?, up_to, is_unanswered, is_unconfirmed }
                     .play(stage)
             }
-            Round::Retry(client) => retry::retry(stage, client),
-            Round::Deliver { from, to, kind } => {
+            RoundCommand::Retry(client) => retry::retry(stage, client),
+            RoundCommand::Deliver { from, to, kind } => {
                 let (from, to) = names.two(from, to)?;
                 deliver(stage, from, to, kind)
             }
-            Round::DropAll => {
+            RoundCommand::DropAll => {
                 stage.drop_where(|_| true);
                 Ok(Aim::Messages)
             }

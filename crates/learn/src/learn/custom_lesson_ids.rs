@@ -1,7 +1,7 @@
 //! Identifies custom lessons, which come from a file, a link or the recorder. A lesson's name is a digest of
 //! its text, so authors need not choose one, and an edit makes a new lesson.
 
-use super::lesson::{Lesson, LessonPresentation};
+use super::lesson::Lesson;
 use crate::sim::Digest;
 
 /// The prefix of a custom lesson's name.
@@ -21,8 +21,8 @@ pub fn name_of(text: &str) -> String {
 /// Returns an id that survives edits to the prose: the version and a digest of the title. The version alone
 /// is ambiguous, since two quizzes may have their right answers in the same positions.
 #[must_use]
-pub fn version_of(lesson: &Lesson, presentation: &LessonPresentation) -> String {
-    format!("{}{}", presentation.version, title_suffix(&lesson.title))
+pub fn version_of(lesson: &Lesson) -> String {
+    format!("{}{}", lesson.version, title_suffix(&lesson.title))
 }
 
 /// Returns the end of [`version_of`] a lesson with this title.

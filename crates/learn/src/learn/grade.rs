@@ -4,8 +4,8 @@
 use super::edits::{CarriedWork, ItemChange, replay_moves};
 use super::lesson::corrections::swap_start_state;
 use super::lesson::{
-    AnswerKind, ExperimentLessonStep, ExperimentResultsCache, GoalTracker, Lesson, LessonError,
-    LessonPresentation, LessonTask, RunDisqualificationReason, list_refuted_marks,
+    AnswerKind, ExperimentLessonStep, ExperimentResultsCache, GoalTracker, Lesson, LessonError, LessonTask,
+    RunDisqualificationReason, list_refuted_marks,
 };
 use super::progress::{DecodedSubmittedSolution, LessonProgress, SubmittedSolution};
 use crate::timeline::{Recording, RecordingError, ReplayCursor};
@@ -19,7 +19,6 @@ const EVENTS_MAX: u64 = 200_000;
 #[derive(Debug)]
 pub struct AssignmentGrader {
     lesson: Lesson,
-    presentation: LessonPresentation,
     /// Each step that asks for a prediction, with the right answer as [`AnswerKind`] writes it.
     pub questions: Vec<(usize, usize)>,
     /// The key of each question.
@@ -90,47 +89,35 @@ pub struct QuizQuestionStatistics {
 }
 
 impl AssignmentGrader {
-    /// Prepares a lesson for grading, with single-choice questions and default points.
+    /// Prepares a lesson for grading.
     ///
     /// # Errors
     /// The first command of the lesson that fails.
     pub fn new(lesson: Lesson) -> Result<AssignmentGrader, LessonError> {
-        let presentation = LessonPresentation::plain(&lesson);
-        AssignmentGrader::presented(lesson, presentation)
-    }
-
-    /// Prepares a lesson for grading, with its own kinds of answers and points.
-    ///
-    /// # Errors
-    /// The first command of the lesson that fails.
-    pub fn presented(
-        lesson: Lesson,
-        presentation: LessonPresentation,
-    ) -> Result<AssignmentGrader, LessonError> {
         let (mut questions, mut keys, mut tasks) = (Vec::new(), Vec::new(), Vec::new());
         for (number, step) in lesson.steps.iter().enumerate() {
             let mut run = lesson.opening(number)?;
             step.play_predicted_event(&mut run)?;
-            let accepted = presentation.accepted(&lesson, number, &run);
+            let accepted = lesson.accepted(number, &run);
             if let Some((right, question)) = accepted.first().zip(step.question.as_ref()) {
                 questions.push((number, *right));
                 keys.push(QuestionKey {
                     accepted,
                     right_choices: question.right_choices(&run),
-                    is_refuted: !list_refuted_marks(step, &presentation.steps[number], &run).is_empty(),
+                    is_refuted: !list_refuted_marks(step, &run).is_empty(),
                 });
             }
             if !step.goals.is_empty() {
                 tasks.push((number, lesson.task(number)?));
             }
         }
-        Ok(AssignmentGrader { lesson, presentation, questions, keys, tasks, measured: Mutex::default() })
+        Ok(AssignmentGrader { lesson, questions, keys, tasks, measured: Mutex::default() })
     }
 
-    /// How the lesson's steps are answered, and what they earn.
+    /// The lesson that is graded.
     #[must_use]
-    pub fn presentation(&self) -> &LessonPresentation {
-        &self.presentation
+    pub fn lesson(&self) -> &Lesson {
+        &self.lesson
     }
 
     /// Whether the progress could be from this lesson: its right answers, goals and initial states all match.
@@ -139,7 +126,7 @@ impl AssignmentGrader {
         let goals = |step: usize| self.lesson.steps.get(step).map_or(0, |step| step.goals.len());
         let begins = |work: &SubmittedSolution| {
             let mut own = self.tasks.iter().filter(|(step, _)| *step == work.step);
-            own.any(|(step, task)| match work.content(&self.presentation.steps[*step]) {
+            own.any(|(step, task)| match work.content(&self.lesson.steps[*step]) {
                 DecodedSubmittedSolution::Run { recording, .. } => self.is_attempt_at(task, recording),
                 DecodedSubmittedSolution::Slider { .. } => true,
             })
@@ -152,15 +139,15 @@ impl AssignmentGrader {
     /// Whether a run begins as the task does, in this or another release of the lesson.
     fn is_attempt_at(&self, task: &LessonTask, run: &Recording) -> bool {
         task.begins(run)
-            || swap_start_state(&self.presentation.version, run).iter().any(|swapped| task.begins(swapped))
+            || swap_start_state(&self.lesson.version, run).iter().any(|swapped| task.begins(swapped))
     }
 
     /// Returns the points of each question and then each task, and whether the student earned them. The
     /// default is 1 point.
     #[must_use]
     pub fn points(&self, grade: &StudentGrade) -> Vec<(u32, bool)> {
-        let steps = &self.presentation.steps;
-        let questions = self.questions.iter().map(|(step, _)| steps[*step].question_points);
+        let steps = &self.lesson.steps;
+        let questions = self.questions.iter().map(|(step, _)| steps[*step].question_points());
         let worth = questions.chain(self.tasks().map(|step| steps[step].goal_points));
         let earned = self
             .marks(grade)
@@ -206,7 +193,7 @@ impl AssignmentGrader {
                 .any(|it| (it.step, it.is_task, it.change) == (step, true, ItemChange::Same));
             if has_same_scene {
                 work.progress.works.push(solution);
-            } else if self.presentation.steps[step].measure.is_some() {
+            } else if self.lesson.steps[step].scene.measure.is_some() {
                 // Only the teacher can say whether a slider's position means the same in another experiment.
                 work.progress.works.extend(is_same.then_some(solution));
             } else if let Some((_, task)) = self.tasks.iter().find(|(at, _)| *at == step) {
@@ -225,7 +212,7 @@ impl AssignmentGrader {
         let mut grade = self.grade(&work.progress);
         for (((step, _), key), answer) in self.questions.iter().zip(&self.keys).zip(&mut grade.answers) {
             let has_words = work.sources.iter().any(|it| it.step == *step && it.has_words);
-            let is_single = self.presentation.steps[*step].answer_kind == AnswerKind::One;
+            let is_single = self.lesson.steps[*step].answer_kind() == &AnswerKind::One;
             let is_second = |chosen| key.right_choices.contains(&chosen) && !key.accepted.contains(&chosen);
             let flaw = match answer.filter(|_| has_words) {
                 Some(_) if key.is_refuted => ItemChange::RefutedKey,
@@ -287,7 +274,7 @@ impl AssignmentGrader {
         task: &LessonTask,
         work: &SubmittedSolution,
     ) -> Result<TaskGradingOutcome, RecordingError> {
-        let (recording, first_event) = match work.content(&self.presentation.steps[step]) {
+        let (recording, first_event) = match work.content(&self.lesson.steps[step]) {
             DecodedSubmittedSolution::Run { recording, first_event } => (recording, first_event),
             DecodedSubmittedSolution::Slider { experiment, position } => {
                 return Ok(self.rerun_experiment(experiment, position));
@@ -356,7 +343,7 @@ impl AssignmentGrader {
             let wrong = answers.iter().filter(|answer| !self.accepts(question, **answer));
             let right = answers.len() - wrong.clone().count();
             let favourite = wrong.max_by_key(|answer| (times(answer), **answer));
-            let first = usize::from(self.presentation.steps[*step].answer_kind == AnswerKind::One);
+            let first = usize::from(self.lesson.steps[*step].answer_kind() == &AnswerKind::One);
 
             let marks = grades.iter().map(|grade| {
                 let own = grade.answers[number].is_some_and(|answer| self.accepts(question, answer));

@@ -6,8 +6,8 @@
 mod answer_key;
 mod attempt;
 mod authoring;
+mod controls;
 pub(super) mod corrections;
-mod display_settings;
 mod earlier_commands;
 mod error_list;
 mod experiment_cache;
@@ -23,10 +23,12 @@ mod parser;
 pub mod reference;
 mod run_to_script;
 pub mod scenario;
+mod scene;
 mod script;
 pub(super) mod shown_lesson;
 mod sites;
 mod tools_for_actions;
+mod version;
 
 pub use super::lesson_error::LessonError;
 #[doc(inline)]
@@ -37,10 +39,8 @@ pub use authoring::checker::{LessonCheck, check_lesson, describe_slow_check, lis
 pub(super) use authoring::findings::list_refuted_marks;
 pub use authoring::key_text::describe_states;
 pub use authoring::student_copy::without_solutions;
-pub use authoring::validate::{judge, judge_presented};
-pub use display_settings::{
-    LessonButtonOrSlider, LessonImage, LessonPresentation, StepPresentation, unversioned,
-};
+pub use authoring::validate::judge;
+pub use controls::LessonButtonOrSlider;
 pub(crate) use earlier_commands::requote_script;
 pub use error_list::LessonErrors;
 pub(super) use experiment_cache::ExperimentResultsCache;
@@ -56,21 +56,26 @@ pub use goals::grading_conditions::{LessonTask, RunDisqualificationReason};
 pub use goals::solution_search::all_of;
 pub use lookahead::Lookahead;
 pub use majorities_block::MajoritiesBlock;
-pub use parser::{TEXT_MAX, parse, parse_presented};
+pub use parser::{TEXT_MAX, parse};
 pub(crate) use run_to_script::apply_as_line;
 pub use run_to_script::{commands, opening};
+pub use scene::StepScene;
 pub use script::{LessonCommand, LessonScript};
 pub use shown_lesson::ShownLesson;
 pub use tools_for_actions::TOOLS;
+pub use version::unversioned;
 
-use crate::check::goal::Goal;
+use super::markdown::Block;
+use crate::check::goal::{Goal, NumericGoalExpr};
 use crate::console::Command;
 use crate::raft::Rule;
 use crate::sim::Setup;
 use crate::timeline::{Run, StartState};
+use format::LessonFormat;
+use line_roles::StepPart;
 
 /// A parsed lesson.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Lesson {
     /// The lesson's title.
     pub title: String,
@@ -82,25 +87,55 @@ pub struct Lesson {
     pub par: Option<FewestMoves>,
     /// The steps, by their numbers. There is at least one. Steps with a line `inserted:` come last.
     pub steps: Vec<LessonStep>,
+    /// A digest of the file's steps, commands, conditions and right answers. Translations share it.
+    pub version: String,
+    /// The version of the students' copy. It omits the right answers, which students could work out from a
+    /// digest.
+    pub students_version: String,
+    /// Whether the steps choose their own pictures and controls. Otherwise each has the whole simulator.
+    pub sets_up_screen: bool,
+    /// Whether this is the students' copy, which has no right answers and no solutions.
+    pub is_assignment: bool,
+    /// Whether the lesson uses the tour layout: one large sentence below the picture.
+    pub is_tour: bool,
+    /// Whether the learner may pick the deciding rule after a prediction.
+    pub asks_rule: bool,
+    /// The line and the address of each link.
+    pub links: Vec<(usize, String)>,
+    /// The numbered lines of prose that contain a colon. Validation searches them for mistyped directives.
+    colon_lines: Vec<(usize, String)>,
+    format: LessonFormat,
+    /// The lines that the parser found not to do what they seem to.
+    findings: Vec<LessonError>,
+    /// What the parser found that is no error in any format, such as text below a task's solution.
+    warnings: Vec<LessonError>,
 }
 
 /// A step of a lesson: text, with an optional question and goals.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct LessonStep {
     /// The step's first line in the file.
     pub line: usize,
-    /// The step's paragraphs. Each item of a list and each row of a table is one.
-    pub prose: Vec<Paragraph>,
+    /// For a step that was added after the lesson was handed out, its number from 1.
+    pub inserted_as: Option<usize>,
+    /// The step's text with its lists and tables.
+    pub blocks: Vec<Block>,
+    /// The step's picture.
+    pub scene: StepScene,
     /// The step's `start` block. Without one, the previous step's run continues.
     pub opening: Option<LessonStartBlock>,
     /// The names of the offered tools. `None` offers all.
     pub tools: Option<Vec<String>>,
-    /// The commands of the step's buttons and sliders. Their actions are allowed, however the learner performs them.
-    pub button_commands: Vec<Command>,
+    /// The step's buttons and sliders. Their actions are allowed, however the learner performs them.
+    pub controls: Vec<LessonButtonOrSlider>,
     /// The prediction that the step asks for.
     pub question: Option<PredictionQuestion>,
-    /// The goals to reach. [`StepPresentation::kept`] says whether they have to hold at once.
+    /// The goals to reach.
     pub goals: Vec<LabelledGoal>,
+    /// The points for reaching all goals, if the lesson sets them.
+    pub goal_points: Option<u32>,
+    /// What the learner is told once the task is solved.
+    pub ending: Option<Paragraph>,
     /// In a laboratory lesson, the rules that are off. A run does not count if it also reaches the goals with
     /// them on.
     pub missing: Vec<Rule>,
@@ -114,8 +149,12 @@ pub struct LessonStep {
     pub otherwise: Option<Paragraph>,
     /// Scripts that reach the goals. The first is shown as the solution.
     pub solutions: Vec<LessonScript>,
+    /// Whether the first solution is a `play` block, which the learner only watches.
+    pub plays: bool,
     /// Scripts that must not reach the goals.
     pub wrong_ways: Vec<LessonScript>,
+    /// The parts with syntax errors. Only the checker gets a step that has any.
+    spoiled: Vec<StepPart>,
 }
 
 /// A condition in the goal language, and its text for the learner.
@@ -127,6 +166,8 @@ pub struct LabelledGoal {
     pub text: Paragraph,
     /// The condition.
     pub goal: Goal,
+    /// Whether it counts once it has held. The other goals of a step have to hold at the same moment.
+    pub is_kept: bool,
 }
 
 /// A `start` block: the setup, initial state and opening commands of a run.
@@ -143,7 +184,7 @@ pub struct LessonStartBlock {
 }
 
 /// A question that asks the learner to predict what happens.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct PredictionQuestion {
     /// The line in the lesson file.
     pub line: usize,
@@ -151,10 +192,26 @@ pub struct PredictionQuestion {
     pub text: Paragraph,
     /// The answers to choose from.
     pub choices: Vec<AnswerChoice>,
+    /// The display order of the choices. Answers have the choices' numbers in the file.
+    pub order: Vec<usize>,
+    /// How the question is answered.
+    pub kind: AnswerKind,
+    /// The points for the right answer, if the lesson sets them.
+    pub points: Option<u32>,
     /// The explanation, shown after the learner has answered.
     pub because: Paragraph,
     /// The commands that play the predicted event.
     pub then: Option<LessonScript>,
+    /// Whether each of the right choices is accepted alone: `select: any`.
+    accepts_any: bool,
+    /// The further numbers that are accepted: `number: 3 or 4`.
+    other_numbers: Vec<NumericGoalExpr>,
+    /// The conditions of answers that also have `[x]` or `[ ]`, by line. The checker compares the two.
+    marked_conditions: Vec<(usize, Goal)>,
+    /// The answers whose mark disagrees with their `reachable` or `impossible`.
+    refuted_claims: Vec<LessonError>,
+    /// Whether the question is if the typed state can occur.
+    asks_reachability: bool,
 }
 
 /// One of a question's possible answers.
@@ -198,6 +255,12 @@ impl PredictionQuestion {
 }
 
 impl Lesson {
+    /// Whether the checker's findings are errors instead of warnings.
+    #[must_use]
+    pub fn is_strict(&self) -> bool {
+        self.format.is_strict()
+    }
+
     /// Returns the steps' indexes in the order of the file, in which a learner takes them.
     #[must_use]
     pub fn reading_order(&self) -> Vec<usize> {
@@ -232,6 +295,26 @@ impl Lesson {
 }
 
 impl LessonStep {
+    /// Returns the step's text as paragraphs. Each item of a list and each row of a table is one.
+    #[must_use]
+    pub fn prose(&self) -> Vec<Paragraph> {
+        self.blocks.iter().flat_map(Block::flatten).map(|(text, _)| text).collect()
+    }
+
+    /// Returns the paths of the step's images, relative to the lesson's folder.
+    pub fn pictures(&self) -> impl Iterator<Item = &str> {
+        self.blocks.iter().flat_map(Block::flatten).filter_map(|(_, address)| address)
+    }
+
+    /// Returns the commands of the step's buttons and sliders.
+    fn button_commands(&self) -> impl Iterator<Item = Command> {
+        self.controls.iter().flat_map(LessonButtonOrSlider::list_commands)
+    }
+
+    fn is_intact(&self, part: StepPart) -> bool {
+        !self.spoiled.contains(&part)
+    }
+
     /// Plays the predicted event, and then the first solution.
     fn play_through(&self, run: &mut Run) -> Result<(), LessonError> {
         self.play_predicted_event(run)?;

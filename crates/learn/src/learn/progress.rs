@@ -1,6 +1,6 @@
 //! A learner's progress as data: the page keeps it, a file carries it, and `wavetank grade` reads it.
 
-use super::lesson::{ExperimentLessonStep, LEVEL_MAX, StepPresentation};
+use super::lesson::{ExperimentLessonStep, LEVEL_MAX, LessonStep};
 use crate::sim::Digest;
 use crate::timeline::Recording;
 use serde::{Deserialize, Serialize};
@@ -64,8 +64,8 @@ impl SubmittedSolution {
 
     /// Decodes the solution. Only its `step` says whether it is a run or a slider's position.
     #[must_use]
-    pub fn content<'a>(&'a self, step: &'a StepPresentation) -> DecodedSubmittedSolution<'a> {
-        match &step.measure {
+    pub fn content<'a>(&'a self, step: &'a LessonStep) -> DecodedSubmittedSolution<'a> {
+        match &step.scene.measure {
             Some(experiment) => DecodedSubmittedSolution::Slider { experiment, position: self.from },
             None => DecodedSubmittedSolution::Run { recording: &self.run, first_event: self.from },
         }

@@ -66,7 +66,7 @@ fn Navigation() -> Html {
             .read()
             .lesson
             .as_ref()
-            .is_some_and(|open| open.presentation.is_tour);
+            .is_some_and(|open| open.lesson.is_tour);
     let has_menu = explores || is_game || is_tour;
     let share = |page: &PageHandle| page.dispatch(PageStateChange::Open(DialogKind::Share));
 

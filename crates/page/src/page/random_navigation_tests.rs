@@ -6,7 +6,6 @@ use crate::commands::{self, CommandContext};
 use crate::runs::saved_runs::eviction::{StoredRunHeader, select_for_full_disk, select_surplus};
 use crate::screens::learn::playing::{attempt_tracking, scripted_run_playback, step_navigation};
 use crate::screens::learn::state::lesson_progress_store::{self, LessonProgressStore};
-use crate::screens::learn::state::open_lesson_state::LoadedLesson;
 use crate::screens::learn::work::student_profiles;
 use crate::state::learner_code::LearnerCodeStore;
 use crate::state::page_handle::{AddressBar, BrowserServices, PageHandle, PerScreenStore};
@@ -19,7 +18,7 @@ use rand::{RngExt, SeedableRng};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wavetank_grading::submitted_servers::LANGUAGES;
-use wavetank_learn::learn::lesson::parse_presented;
+use wavetank_learn::learn::lesson::parse;
 use wavetank_learn::learn::stored_progress::StoredProgress;
 use wavetank_sim::sim::{Action, Setup};
 use wavetank_sim::timeline::{RunDocument, RunTimestamp, StartState};
@@ -236,11 +235,8 @@ impl SimulatedBrowserTab {
         let kind = random.random_range(0..20);
         match (self.download.take_if(|_| kind > 5), kind) {
             (Some(asked), _) => {
-                let (lesson, presentation) = parse_presented(LESSON).unwrap();
-                step_navigation::open_loaded(
-                    &asked,
-                    (choice > 0).then(|| LoadedLesson { presentation, ..lesson.into() }),
-                );
+                let lesson = parse(LESSON).unwrap();
+                step_navigation::open_loaded(&asked, (choice > 0).then(|| lesson.into()));
                 let opens = choice > 0 && before.loading.is_some();
                 assert!(if opens {
                     before.latest().screen.is_lesson()
@@ -359,7 +355,7 @@ fn a_warning_that_is_shown_while_a_lesson_loads_comes_along_and_an_earlier_one_d
     page.warn("not stored");
     page.open_lesson("a", 1);
     mark_shown();
-    step_navigation::open_loaded(&page.latest(), Some(parse_presented(LESSON).unwrap().0.into()));
+    step_navigation::open_loaded(&page.latest(), Some(parse(LESSON).unwrap().into()));
     let notice = page.run_store().notices().current().unwrap();
     page.run_store().notices().dismiss(notice.id);
     assert!(page.latest().screen.is_lesson());

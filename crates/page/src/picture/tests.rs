@@ -15,25 +15,25 @@ use wavetank_explain::explain::majority_overlap::{
     CountedGroup, GroupCriterion, MajorityOverlap, PickedGroupRole,
 };
 use wavetank_explain::story::{CaptionScope, Narrator, caption};
-use wavetank_learn::learn::lesson::{Lesson, LessonPresentation, LessonScript, parse_presented};
+use wavetank_learn::learn::lesson::{Lesson, LessonScript, parse};
 use wavetank_raft::quorum::is_quorum;
 use wavetank_raft::{Index, MessageBody, Node, Rules, ServerId, ServerSet, Term};
 use wavetank_sim::sim::{Action, PacketContent, Setup};
 use wavetank_sim::timeline::{Run, StartState};
 
-fn read_lessons() -> Vec<(Lesson, LessonPresentation)> {
+fn read_lessons() -> Vec<Lesson> {
     let folder = ["../../static/lessons/en", "../../static/earlier-lessons/en"]
         .into_iter()
         .flat_map(|it| std::fs::read_dir(it).unwrap());
     let visible =
         folder.map(Result::unwrap).filter(|file| !file.file_name().to_string_lossy().starts_with('.'));
     let paths = visible.map(|file| file.path()).filter(|path| path.extension().unwrap() == "md");
-    paths.map(|path| parse_presented(&std::fs::read_to_string(path).unwrap()).unwrap()).collect()
+    paths.map(|path| parse(&std::fs::read_to_string(path).unwrap()).unwrap()).collect()
 }
 
 pub(super) fn perform(run: &mut Run, command: &str) -> bool {
     let text = format!("# A\nminutes: 1\n\nA.\n\n```solution\n{command}\n```\n");
-    parse_presented(&text).unwrap().0.steps[0].solutions[0].perform(run).is_ok()
+    parse(&text).unwrap().steps[0].solutions[0].perform(run).is_ok()
 }
 
 fn node(run: &Run, id: ServerId) -> &Node {
@@ -196,12 +196,12 @@ impl PictureChecker {
 #[test]
 fn the_picture_is_true_after_each_command_of_each_lesson() {
     let mut seen = BTreeSet::new();
-    for (lesson, presentation) in read_lessons() {
+    for lesson in read_lessons() {
         let mut checker = PictureChecker::default();
         for (at, step) in
-            lesson.steps.iter().enumerate().filter(|(at, _)| presentation.steps[*at].majorities.is_none())
+            lesson.steps.iter().enumerate().filter(|(at, _)| lesson.steps[*at].scene.majorities.is_none())
         {
-            let focus = presentation.steps[at].focus;
+            let focus = lesson.steps[at].scene.focus;
             if step.opening.is_some() {
                 checker.crashed_with.clear();
             }
@@ -302,9 +302,9 @@ fn hold_election(mut run: Run, candidate: ServerId, asked: ServerSet) -> (bool, 
 #[test]
 fn every_pick_in_every_drawing_is_judged_as_a_real_election_goes() {
     let mut winnable = Vec::new();
-    for (lesson, presentation) in read_lessons() {
+    for lesson in read_lessons() {
         let blocks =
-            presentation.steps.iter().enumerate().filter_map(|(at, it)| Some((at, it.majorities.as_ref()?)));
+            lesson.steps.iter().enumerate().filter_map(|(at, it)| Some((at, it.scene.majorities.as_ref()?)));
         for (at, block) in blocks {
             let run = block.create_run().unwrap();
             let overlap = block.compare().unwrap();

@@ -19,7 +19,7 @@ fn the_errors_of_a_lesson_are_named() {
         ("goal: B :: leaders = 0", "reached before the student has done anything"),
         ("goal: B :: violated(3)", "such as ElectionSafety"),
         ("goal: B :: log(S1) = 1.0", "‘1.0’ is not a log"),
-        ("tools: deliver", "any of the tools for “timeout”"),
+        ("tools: deliver", "any of the tools for “timeout S1”"),
         ("wrong: B :: term(S1) = 1", "The solution on line 14 would trigger this reply"),
         ("wrong: B :: term(S2) = 1", "No “wrong” block leads to this reply"),
         ("```wrong\ntimeout S1\n```", "This “wrong” block reaches all goals."),

@@ -4,7 +4,7 @@ use super::request;
 use super::{answer, cluster, s, say};
 use wavetank::console::{ConsoleOutput, ConsoleShell, complete};
 use wavetank::kv::Op;
-use wavetank::learn::lesson::{TaskAttempt, parse_presented};
+use wavetank::learn::lesson::{TaskAttempt, parse};
 use wavetank::sim::sites::SiteLayout;
 use wavetank::sim::{Action, Endpoint, NetworkLinkOptions};
 use wavetank::timeline::Run;
@@ -154,18 +154,18 @@ fn the_console_completes_sites_and_warns_of_a_short_timeout() {
 fn a_lesson_takes_a_replaced_server_with_its_links_for_one_move() {
     let text = "# A\nformat: 2\nminutes: 1\n\nA.\n\n```start\nservers 5\nsites 3\n```\ntools: wipe, crash\n\
                 goal: Down :: not up(S1)\n```solution\nkill S1\n```\n```wrong\nwipe S1\n```\ndo: Wipe :: wipe S1\n";
-    let (lesson, presentation) = parse_presented(text).unwrap();
+    let lesson = parse(text).unwrap();
     let mut run = lesson.opening(0).unwrap();
-    let attempt = TaskAttempt::new(&run, &lesson.steps[0], &presentation.steps[0]);
-    let button = presentation.steps[0].controls[0].actions(&run, 0).unwrap();
+    let attempt = TaskAttempt::new(&run, &lesson.steps[0]);
+    let button = lesson.steps[0].controls[0].actions(&run, 0).unwrap();
     lesson.steps[0].wrong_ways[0].perform(&mut run).unwrap();
     assert_eq!(describe_sites(&run), "AABBCA 60/80/140");
     assert_eq!(button.len(), attempt.actions(&run));
-    assert_eq!(attempt.stuck(&run, &presentation.steps[0]), None);
+    assert_eq!(attempt.stuck(&run, &lesson.steps[0]), None);
     assert_eq!(lesson.task(0).unwrap().score(&run), Some(1));
 
     let older = text.replace("servers 5\nsites 3", "servers 2\nlatency S1 S2 25ms\nsites = 3");
-    let (lesson, _) = parse_presented(&older).unwrap();
+    let lesson = parse(&older).unwrap();
     let mut run = lesson.opening(0).unwrap();
     lesson.steps[0].wrong_ways[0].perform(&mut run).unwrap();
     assert_eq!(run.actions().len(), 4, "a lesson without sites gets no further links");

@@ -2,7 +2,7 @@
 
 use super::super::command::Command;
 use super::super::option_commands::value_by_name;
-use super::super::rounds::{MessageKind, Round};
+use super::super::rounds::{MessageKind, RoundCommand};
 use super::super::server_ref::ServerRef;
 use super::super::tokenizer::CommandToken;
 use super::CommandParser;
@@ -19,18 +19,21 @@ impl CommandParser<'_> {
             ("replicate", _) => self.replicate().map(Command::Round),
             ("retry", _) => self.retry().map(Command::Round),
             ("deliver", [ends @ .., kind]) if ends.len() == 2 => self.deliver(ends, kind).map(Command::Round),
-            ("drop", [all]) if all.is("all") => Ok(Command::Round(Round::DropAll)),
+            ("drop", [all]) if all.is("all") => Ok(Command::Round(RoundCommand::DropAll)),
             ("expect", _) => self.expect(),
             _ => return None,
         })
     }
 
-    fn elect(&self) -> Result<Round, LocalizedText> {
+    fn elect(&self) -> Result<RoundCommand, LocalizedText> {
         let [candidate, rest @ ..] = self.words else { return Err(self.usage_error()) };
-        Ok(Round::Elect { candidate: self.server(candidate)?, voters: self.servers_after("by", rest)? })
+        Ok(RoundCommand::Elect {
+            candidate: self.server(candidate)?,
+            voters: self.servers_after("by", rest)?,
+        })
     }
 
-    fn replicate(&self) -> Result<Round, LocalizedText> {
+    fn replicate(&self) -> Result<RoundCommand, LocalizedText> {
         let [leader, words @ ..] = self.words else { return Err(self.usage_error()) };
         let leader = self.server(leader)?;
         let mut words = CommandParser { words, ..*self }.split_arguments(&[',']);
@@ -44,20 +47,20 @@ impl CommandParser<'_> {
             words.drain(at..at + 3);
         }
         let followers = self.servers_after("to", &words)?;
-        Ok(Round::Replicate { leader, followers, up_to, is_unanswered, is_unconfirmed })
+        Ok(RoundCommand::Replicate { leader, followers, up_to, is_unanswered, is_unconfirmed })
     }
 
-    fn retry(&self) -> Result<Round, LocalizedText> {
+    fn retry(&self) -> Result<RoundCommand, LocalizedText> {
         let [client] = self.words else { return Err(self.usage_error()) };
         let Ok(Endpoint::Client(client)) = client.text.parse() else { return Err(self.usage_error()) };
-        Ok(Round::Retry(client))
+        Ok(RoundCommand::Retry(client))
     }
 
-    fn deliver(&self, ends: &[CommandToken], kind: &CommandToken) -> Result<Round, LocalizedText> {
+    fn deliver(&self, ends: &[CommandToken], kind: &CommandToken) -> Result<RoundCommand, LocalizedText> {
         let (from, to) = CommandParser { words: ends, ..*self }.two_servers()?;
         let kinds = MessageKind::ALL.map(|kind| (kind.name(), kind));
         let kind = value_by_name(&kinds, &kind.text).ok_or_else(|| self.usage_error())?;
-        Ok(Round::Deliver { from, to, kind })
+        Ok(RoundCommand::Deliver { from, to, kind })
     }
 
     fn expect(&self) -> Result<Command, LocalizedText> {

@@ -3,7 +3,7 @@
 use super::cards::{Card, Hand};
 use super::moves::{GameMove, SERVERS};
 use super::position::{BankServer, BankState, Payment};
-use crate::console::rounds::Round;
+use crate::console::rounds::RoundCommand;
 use crate::kv::Op;
 use crate::raft::{Index, Node, ServerId};
 use crate::sim::{Action, Setup};
@@ -89,7 +89,7 @@ impl Board {
             Run::from_start(&setup, StartState::State(START.into())).expect("the start is a valid state");
         let mut board = Board { hand, run, payments: Vec::new(), start: Rc::default(), turns: Vec::new() };
         board.act(Action::Manual { on: true });
-        board.play_round(&Round::DropAll);
+        board.play_round(&RoundCommand::DropAll);
         board.start = Rc::new(BankState { servers: board.read_servers(), receipts: Vec::new() });
         board
     }
@@ -176,7 +176,7 @@ impl Board {
             GameMove::Elect(candidate, voter) => self.elect(candidate, voter),
             GameMove::Restart(server) => self.restart(server),
         };
-        self.play_round(&Round::DropAll);
+        self.play_round(&RoundCommand::DropAll);
 
         let servers = self.read_servers();
         let committed = commit.next()..=self.node(actor).commit();
@@ -199,7 +199,7 @@ impl Board {
     }
 
     fn copy(&mut self, leader: ServerId, follower: ServerId) -> MoveOutcome {
-        self.play_round(&Round::Replicate {
+        self.play_round(&RoundCommand::Replicate {
             leader: leader.into(),
             followers: Some(vec![follower.into()]),
             up_to: None,
@@ -216,7 +216,10 @@ impl Board {
     }
 
     fn elect(&mut self, candidate: ServerId, voter: ServerId) -> MoveOutcome {
-        self.play_round(&Round::Elect { candidate: candidate.into(), voters: Some(vec![voter.into()]) });
+        self.play_round(&RoundCommand::Elect {
+            candidate: candidate.into(),
+            voters: Some(vec![voter.into()]),
+        });
         // The round tries again if only the term is in the way, so a refusal is about the log.
         let ends_older = self.node(candidate).log().last_term() < self.node(voter).log().last_term();
         if self.node(candidate).is_leader() {
@@ -241,7 +244,7 @@ impl Board {
         self.run.run_until(self.run.world().now_us());
     }
 
-    fn play_round(&mut self, round: &Round) {
+    fn play_round(&mut self, round: &RoundCommand) {
         let result = round.play_on(&mut self.run);
         debug_assert!(result.is_ok(), "every server runs between two moves: {result:?}");
     }

@@ -1,6 +1,6 @@
 //! The kinds of answers, and which answer is right. Every answer is one number, which is how progress stores it.
 
-use super::{ChoiceCorrectnessRule, GoalTracker, PredictionQuestion};
+use super::{ChoiceCorrectnessRule, GoalTracker, Lesson, LessonStep, PredictionQuestion};
 use crate::check::goal::NumericGoalExpr;
 use crate::timeline::Run;
 
@@ -46,6 +46,55 @@ impl AnswerKind {
             }
             AnswerKind::Number(_) => answer.to_string(),
         }
+    }
+}
+
+impl Lesson {
+    /// The right answer to a step's question, in a run in which its event has happened. If several are
+    /// accepted, this is the first.
+    #[must_use]
+    pub fn right(&self, step: usize, run: &Run) -> Option<usize> {
+        self.accepted(step, run).first().copied()
+    }
+
+    /// All answers that earn a question's points.
+    #[must_use]
+    pub fn accepted(&self, step: usize, run: &Run) -> Vec<usize> {
+        let Some(question) = self.steps.get(step).and_then(|step| step.question.as_ref()) else {
+            return Vec::new();
+        };
+        let value = |quantity: &NumericGoalExpr| {
+            let value = quantity.value(&(run.world(), run.checker()))?;
+            usize::try_from(value).ok().filter(|value| *value <= NUMBER_MAX)
+        };
+        match &question.kind {
+            _ if self.is_assignment => vec![HIDDEN],
+            AnswerKind::One if question.accepts_any => question.right_choices(run),
+            AnswerKind::One => Vec::from_iter(question.right(run)),
+            AnswerKind::Several => {
+                Vec::from_iter(question.right_choices(run).into_iter().map(|at| 1 << at).reduce(|a, b| a | b))
+            }
+            AnswerKind::Number(first) => first
+                .iter()
+                .chain(&question.other_numbers)
+                .map(value)
+                .collect::<Option<_>>()
+                .unwrap_or_default(),
+        }
+    }
+}
+
+impl LessonStep {
+    /// How the step's question is answered. A step without one has the default.
+    #[must_use]
+    pub fn answer_kind(&self) -> &AnswerKind {
+        self.question.as_ref().map_or(&AnswerKind::One, |question| &question.kind)
+    }
+
+    /// The points for the right answer, if the lesson sets them.
+    #[must_use]
+    pub fn question_points(&self) -> Option<u32> {
+        self.question.as_ref()?.points
     }
 }
 

@@ -1,6 +1,6 @@
 //! A learner's attempt at the goals of a step: which of them hold, whether it is done, and whether it is stuck.
 
-use super::{FewestMoves, GoalTracker, LessonStep, Lookahead, StepPresentation};
+use super::{FewestMoves, GoalTracker, LessonStep, Lookahead};
 use crate::sim::Action;
 use crate::timeline::{Recording, Run};
 use std::sync::OnceLock;
@@ -44,9 +44,9 @@ pub enum LearnerStuckReason {
 impl TaskAttempt {
     /// An attempt that begins at this moment of a run.
     #[must_use]
-    pub fn new(run: &Run, step: &LessonStep, shown: &StepPresentation) -> TaskAttempt {
+    pub fn new(run: &Run, step: &LessonStep) -> TaskAttempt {
         let goals = step.goals.iter().chain(&step.wrong).map(|part| part.goal.clone());
-        let together = (0..step.goals.len()).filter(|goal| shown.kept.get(*goal) == Some(&false));
+        let together = (0..step.goals.len()).filter(|goal| !step.goals[*goal].is_kept);
         let watch = GoalTracker::new(run, goals.collect()).with_together(together.collect());
 
         let (world, mut solved) = (run.world(), run.clone());
@@ -82,10 +82,10 @@ impl TaskAttempt {
     #[must_use]
     pub fn look_ahead<'a>(
         &'a self,
-        shown: &'a StepPresentation,
+        step: &'a LessonStep,
         is_reached: &dyn Fn(usize) -> bool,
     ) -> Lookahead<'a> {
-        Lookahead::new(&self.tracker, shown, (0..self.goals).map(is_reached).collect())
+        Lookahead::new(&self.tracker, step, (0..self.goals).map(is_reached).collect())
     }
 
     /// Returns the tracker of the attempt's goals.
@@ -128,15 +128,15 @@ impl TaskAttempt {
 
     /// Returns why an unfinished attempt is stuck, if it is.
     #[must_use]
-    pub fn stuck(&self, run: &Run, shown: &StepPresentation) -> Option<LearnerStuckReason> {
+    pub fn stuck(&self, run: &Run, step: &LessonStep) -> Option<LearnerStuckReason> {
         if let Some(wrong) = self.tracker.reached()[self.goals..].iter().position(|taken| *taken) {
             return Some(LearnerStuckReason::Wrong(wrong));
         }
-        if !has_move(run, shown) {
+        if !has_move(run, step) {
             return Some(LearnerStuckReason::NoMove);
         }
         let is_open = self.actions(run) > 0 && self.solution().is_none() && run.world().is_manual();
-        if is_open && *self.is_lost.get_or_init(|| self.look_ahead(shown, &|_| false).is_lost()) {
+        if is_open && *self.is_lost.get_or_init(|| self.look_ahead(step, &|_| false).is_lost()) {
             return Some(LearnerStuckReason::Lost);
         }
 
@@ -153,10 +153,10 @@ impl TaskAttempt {
 }
 
 /// Whether time can run, or the step offers something that can be done.
-fn has_move(run: &Run, shown: &StepPresentation) -> bool {
+fn has_move(run: &Run, step: &LessonStep) -> bool {
     let has_messages = run.world().network().packets().next().is_some();
     let is_usable = |tool: &String| has_messages || !MESSAGE_TOOLS.contains(&tool.as_str());
     !run.world().is_manual()
-        || shown.tools.as_ref().is_none_or(|tools| tools.iter().any(is_usable))
-        || shown.controls.iter().any(|control| control.actions(run, control.first_value()).is_ok())
+        || step.tools.as_ref().is_none_or(|tools| tools.iter().any(is_usable))
+        || step.controls.iter().any(|control| control.actions(run, control.first_value()).is_ok())
 }

@@ -4,7 +4,7 @@ mod moves;
 mod position;
 mod visited;
 
-use super::{GoalTracker, StepPresentation};
+use super::{GoalTracker, LessonStep};
 use crate::check::goal::Goal;
 use crate::sim::{Action, Packet, PacketName};
 use crate::timeline::{Recording, ReplayCursor, Run};
@@ -22,7 +22,7 @@ const HINT_STEPS: u32 = 10_000;
 /// The futures of an attempt, from its current moment.
 pub struct Lookahead<'a> {
     tracker: &'a GoalTracker,
-    shown: &'a StepPresentation,
+    step: &'a LessonStep,
     /// For each goal, whether an earlier attempt has reached it. This counts only for `kept:` goals.
     reached: Vec<bool>,
     /// Whether a button acts on the first message of a link, so that the order of messages matters.
@@ -31,9 +31,9 @@ pub struct Lookahead<'a> {
 }
 
 impl<'a> Lookahead<'a> {
-    pub(super) fn new(tracker: &'a GoalTracker, shown: &'a StepPresentation, reached: Vec<bool>) -> Self {
-        let is_ordered = shown.controls.iter().any(|control| control.picks_messages());
-        Lookahead { tracker, shown, reached, is_ordered, steps: Cell::new(0) }
+    pub(super) fn new(tracker: &'a GoalTracker, step: &'a LessonStep, reached: Vec<bool>) -> Self {
+        let is_ordered = step.controls.iter().any(|control| control.picks_messages());
+        Lookahead { tracker, step, reached, is_ordered, steps: Cell::new(0) }
     }
 
     /// Returns the step's goals, followed by its `wrong:` conditions.
@@ -47,7 +47,7 @@ impl<'a> Lookahead<'a> {
     pub fn is_lost(self) -> bool {
         // `kept:` goals may be meant for several runs.
         self.knows_all_moves()
-            && !self.shown.kept.contains(&true)
+            && !self.step.goals.iter().any(|goal| goal.is_kept)
             && self.always_fails(&self.start(), &mut Visited::new(self.is_ordered), PROOF_DEPTH)
     }
 

@@ -8,7 +8,6 @@ mod presentation_directives;
 mod questions;
 mod text;
 
-use super::display_settings::{self, LessonPresentation, StepPresentation};
 use super::experiment_step::ExperimentLessonStep;
 use super::format::LessonFormat;
 use super::line_roles::{LineRole, StepPart};
@@ -17,12 +16,14 @@ use super::markdown_line_parser::{
     list_item_text, numbered_item, split_keyword,
 };
 use super::tools_for_actions::{find_tools, tool_names};
-use super::{FewestMoves, LabelledGoal, Lesson, LessonError, LessonStep, Paragraph, PredictionQuestion};
+use super::{
+    FewestMoves, LabelledGoal, Lesson, LessonError, LessonStep, PredictionQuestion, StepScene, version,
+};
 use crate::check::goal::Goal;
 use crate::collections::sort_by_key;
 use crate::console::goal_error;
 use crate::i18n::{LocalizedText, all, say};
-use crate::learn::markdown::Document;
+use crate::learn::markdown::{Block, Document};
 use crate::spelling::nearest;
 use crate::timeline::StartState;
 use std::iter::Peekable;
@@ -40,23 +41,13 @@ const SENTENCES: [&str; 8] = ["ask", "because", "goal", "kept", "hint", "wrong",
 /// # Errors
 /// All syntax errors, sorted by line.
 pub fn parse(text: &str) -> Result<Lesson, Vec<LessonError>> {
-    parse_presented(text).map(|(lesson, _)| lesson)
-}
-
-/// Parses a lesson and its presentation settings.
-///
-/// # Errors
-/// All syntax errors, sorted by line.
-pub fn parse_presented(text: &str) -> Result<(Lesson, LessonPresentation), Vec<LessonError>> {
-    let ParsedLesson { lesson, presentation, errors, .. } =
-        ParsedLesson::of(text).map_err(|error| vec![error])?;
-    if errors.is_empty() { Ok((lesson, presentation)) } else { Err(errors) }
+    let ParsedLesson { lesson, errors, .. } = ParsedLesson::of(text).map_err(|error| vec![error])?;
+    if errors.is_empty() { Ok(lesson) } else { Err(errors) }
 }
 
 /// A lesson as far as it could be read.
 pub(super) struct ParsedLesson {
     pub(super) lesson: Lesson,
-    pub(super) presentation: LessonPresentation,
     /// The syntax errors, sorted by line.
     pub(super) errors: Vec<LessonError>,
     /// Each line without its HTML comments, and its role.
@@ -74,7 +65,7 @@ impl ParsedLesson {
         }
         let text = markdown_line_parser::normalised(text);
         let parsed = LessonParser::new(&text, true).read(&text);
-        if parsed.errors.is_empty() || parsed.presentation.is_strict() {
+        if parsed.errors.is_empty() || parsed.lesson.is_strict() {
             return Ok(parsed);
         }
 
@@ -103,9 +94,12 @@ struct LessonParser<'a> {
     pending_text: Vec<(usize, String)>,
     /// The directives and blocks of the head or the current step, with their lines.
     seen: Vec<(String, usize)>,
-    /// The steps so far, and the one that is being read.
-    presentation: LessonPresentation,
-    shown: StepPresentation,
+    /// The head, and the steps before the current one.
+    lesson: Lesson,
+    /// The current step's text, picture and spoiled parts.
+    blocks: Vec<Block>,
+    scene: StepScene,
+    spoiled: Vec<StepPart>,
     /// In the students' copy of a lesson: the version of that lesson.
     assignment: Option<String>,
     /// The state of the last `start` block.
@@ -130,13 +124,15 @@ impl<'a> LessonParser<'a> {
             document: Document::new(text, format.has_presentation()),
             pending_text: Vec::new(),
             seen: Vec::new(),
-            presentation: LessonPresentation {
+            lesson: Lesson {
                 format,
-                is_format_2: format.has_presentation(),
+                sets_up_screen: format.has_presentation(),
                 asks_rule: !format.has_presentation(),
-                ..LessonPresentation::default()
+                ..Lesson::default()
             },
-            shown: presentation_directives::initial_step_presentation(format, None),
+            blocks: Vec::new(),
+            scene: StepScene::default(),
+            spoiled: Vec::new(),
             assignment: None,
             start: StartState::Empty,
             claims: Vec::new(),
@@ -145,27 +141,22 @@ impl<'a> LessonParser<'a> {
     }
 
     fn read(mut self, text: &str) -> ParsedLesson {
-        let mut lesson = self.lesson();
-        let LessonParser { mut presentation, mut errors, assignment, roles, .. } = self;
+        self.parse_lesson();
+        let LessonParser { mut lesson, mut errors, assignment, roles, .. } = self;
         sort_by_key(&mut errors, |error| error.line);
 
-        presentation.is_assignment = assignment.is_some();
-        let version = |with_key| display_settings::version(&lesson, &presentation, text, with_key);
-        (presentation.version, presentation.students_version) = match assignment {
+        lesson.is_assignment = assignment.is_some();
+        let version = |with_key| version::version(&lesson, text, with_key);
+        (lesson.version, lesson.students_version) = match assignment {
             Some(named) => (named.clone(), named),
             None => (version(true), version(false)),
         };
-        super::sites::update_links_throughout(&mut lesson, &mut presentation);
-        ParsedLesson {
-            lesson,
-            presentation,
-            errors,
-            lines: text.lines().map(String::from).zip(roles).collect(),
-        }
+        super::sites::update_links_throughout(&mut lesson);
+        ParsedLesson { lesson, errors, lines: text.lines().map(String::from).zip(roles).collect() }
     }
 
     fn format(&self) -> LessonFormat {
-        self.presentation.format
+        self.lesson.format
     }
 
     fn next(&mut self) -> Option<&'a str> {
@@ -189,14 +180,18 @@ impl<'a> LessonParser<'a> {
 
     fn report(&mut self, line: usize, what: LocalizedText) {
         self.errors.push(LessonError { line, what });
-        if !self.shown.spoiled.contains(&self.part) {
-            self.shown.spoiled.push(self.part);
+        if self.is_intact(self.part) {
+            self.spoiled.push(self.part);
         }
+    }
+
+    fn is_intact(&self, part: StepPart) -> bool {
+        !self.spoiled.contains(&part)
     }
 
     /// Reports a line that does not do what it seems to. The lesson still opens.
     fn add_finding(&mut self, line: usize, what: LocalizedText) {
-        self.presentation.findings.push(LessonError { line, what });
+        self.lesson.findings.push(LessonError { line, what });
     }
 
     /// Returns the value, or reports the error at the current line.
@@ -204,31 +199,34 @@ impl<'a> LessonParser<'a> {
         read.map_err(|what| self.report(self.line, what)).ok()
     }
 
-    fn lesson(&mut self) -> Lesson {
-        let mut lesson =
-            Lesson { title: String::new(), minutes: 0, source: String::new(), par: None, steps: Vec::new() };
+    fn parse_lesson(&mut self) {
         self.skip_empty_lines();
         match self.next().and_then(|line| line.trim_start().strip_prefix('#')) {
-            Some(title) => lesson.title = title.trim_start_matches('#').trim().into(),
+            Some(title) => self.lesson.title = title.trim_start_matches('#').trim().into(),
             None => self.report(1, say!("lesson-no-title")),
         }
-        self.check_title(&lesson.title);
-        self.parse_header(&mut lesson);
+        self.check_title();
+        self.parse_header();
         let head = std::mem::take(&mut self.seen);
 
-        let mut step = LessonStep::begin(self.line + 1);
+        let mut step = self.begin_step();
         while let Some(line) = self.next() {
             if line == "---" || self.lenient && is_horizontal_rule(line) {
-                let next = LessonStep::begin(self.line + 1);
-                self.end_step(std::mem::replace(&mut step, next), &mut lesson);
+                let next = self.begin_step();
+                self.end_step(std::mem::replace(&mut step, next));
             } else {
                 self.step_line(line, &mut step);
             }
         }
-        self.end_step(step, &mut lesson);
-        self.number_steps(&mut lesson);
-        self.check_head(&head, &lesson);
-        lesson
+        self.end_step(step);
+        self.number_steps();
+        self.check_head(&head);
+    }
+
+    /// Returns the step that begins in the next line. In format 1, it offers all tools.
+    fn begin_step(&self) -> LessonStep {
+        let tools = self.format().has_presentation().then(Vec::new);
+        LessonStep { line: self.line + 1, tools, ..LessonStep::default() }
     }
 
     fn skip_empty_lines(&mut self) {
@@ -238,7 +236,7 @@ impl<'a> LessonParser<'a> {
     }
 
     /// Parses the header below the title. It ends at a blank line, unless another header keyword follows.
-    fn parse_header(&mut self, lesson: &mut Lesson) {
+    fn parse_header(&mut self) {
         let mut minutes = false;
         while let Some(line) = self.next_of_head() {
             let (name, value) =
@@ -247,16 +245,16 @@ impl<'a> LessonParser<'a> {
             let (value, number) = (value.trim(), unit.unwrap_or(value).trim().parse::<u32>());
             self.note_keyword(name, self.line);
             match (name, number) {
-                ("minutes", Ok(number @ 1..)) => (lesson.minutes, minutes) = (number, true),
+                ("minutes", Ok(number @ 1..)) => (self.lesson.minutes, minutes) = (number, true),
                 ("par", _) if let Ok(par @ FewestMoves { gestures: 1.., .. }) = value.parse() => {
-                    lesson.par = Some(par)
+                    self.lesson.par = Some(par)
                 }
                 ("assignment", _)
                     if value.len() == 8 && value.bytes().all(|byte| byte.is_ascii_hexdigit()) =>
                 {
                     self.assignment = Some(value.into());
                 }
-                ("source", _) => lesson.source = value.into(),
+                ("source", _) => self.lesson.source = value.into(),
                 ("minutes" | "par", _) => {
                     self.report(self.line, say!("lesson-no-number", name, found = value))
                 }
@@ -289,29 +287,30 @@ impl<'a> LessonParser<'a> {
     }
 
     /// Checks the finished step, and adds it to the lesson.
-    fn end_step(&mut self, mut step: LessonStep, lesson: &mut Lesson) {
+    fn end_step(&mut self, mut step: LessonStep) {
         self.end_text();
         self.part = StepPart::Run;
         self.end_majorities(&step);
         self.part = StepPart::Question;
         self.end_question(&mut step);
         self.part = StepPart::Run;
-        self.end_measured(&step);
+        self.end_measured(&mut step);
 
         self.part = StepPart::Text;
-        self.fill_prose(&mut step);
-        if self.shown.blocks.is_empty() && step.question.is_none() {
+        step.blocks = std::mem::take(&mut self.blocks);
+        if step.blocks.is_empty() && step.question.is_none() {
             self.report(step.line, say!("lesson-empty-step"));
         }
         self.part = StepPart::Solution;
-        let needs_solution = self.assignment.is_none() && self.shown.is_intact(StepPart::Solution);
+        let needs_solution = self.assignment.is_none() && self.is_intact(StepPart::Solution);
         if !step.goals.is_empty() && step.solutions.is_empty() && needs_solution {
             self.report(step.goals[0].line, say!("lesson-no-solution"));
         }
 
         self.check_idle_lines(&step);
-        self.end_presentation(&mut step);
-        lesson.steps.push(step);
+        self.end_scene(&mut step);
+        step.spoiled = std::mem::take(&mut self.spoiled);
+        self.lesson.steps.push(step);
     }
 
     fn step_line(&mut self, line: &'a str, step: &mut LessonStep) {
@@ -374,15 +373,14 @@ impl<'a> LessonParser<'a> {
         }
 
         match word {
-            "tools" => self.shown.tools = (!rest.eq_ignore_ascii_case("all")).then(|| self.tools(rest)),
+            "tools" => step.tools = (!rest.eq_ignore_ascii_case("all")).then(|| self.tools(rest)),
             "ask" => {
                 let text = self.text(rest);
                 if step.question.is_some() {
                     self.report(self.line, say!("lesson-second-question"));
                 }
-                let (line, because) = (self.line, Paragraph::new());
                 step.question =
-                    Some(PredictionQuestion { line, text, choices: Vec::new(), because, then: None });
+                    Some(PredictionQuestion { line: self.line, text, ..PredictionQuestion::default() });
             }
             "because" => {
                 let because = self.text(rest);
@@ -405,13 +403,11 @@ impl<'a> LessonParser<'a> {
                         }
                         None => self.labelled_goal(rest),
                     };
-                if let Some(part) = part {
-                    step.goals.push(part);
-                    self.shown.kept.push(word == "kept" || !self.format().has_presentation());
-                }
+                let is_kept = word == "kept" || !self.format().has_presentation();
+                step.goals.extend(part.map(|part| LabelledGoal { is_kept, ..part }));
             }
             "show" | "focus" | "point" | "values" | "do" | "slider" | "inserted" => {
-                self.directive_of_format_2(word, rest)
+                self.directive_of_format_2(word, rest, step)
             }
             "select" | "number" | "points" | "order" => self.about_answer(word, rest, step),
             "wrong" => step.wrong.extend(self.labelled_goal(rest)),
@@ -421,7 +417,7 @@ impl<'a> LessonParser<'a> {
                 step.hints.push(hint);
             }
             ENDING => {
-                self.shown.ending = Some(self.text(rest));
+                step.ending = Some(self.text(rest));
                 self.set_role(self.line, LineRole::Secret);
             }
             "otherwise" => step.otherwise = Some(self.text(rest)),
@@ -456,32 +452,11 @@ impl<'a> LessonParser<'a> {
             return None;
         };
         let goal = self.goal(goal)?;
-        Some(LabelledGoal { line: self.line, text: self.text(text), goal })
+        Some(LabelledGoal { line: self.line, text: self.text(text), goal, is_kept: true })
     }
 
     fn goal(&mut self, text: &str) -> Option<Goal> {
         self.ok_or_report(text.trim().parse::<Goal>().map_err(|why| goal_error(&why)))
-    }
-}
-
-impl LessonStep {
-    pub(super) fn begin(line: usize) -> LessonStep {
-        LessonStep {
-            line,
-            prose: Vec::new(),
-            opening: None,
-            tools: None,
-            button_commands: Vec::new(),
-            searchable: false,
-            missing: Vec::new(),
-            question: None,
-            goals: Vec::new(),
-            hints: Vec::new(),
-            wrong: Vec::new(),
-            otherwise: None,
-            solutions: Vec::new(),
-            wrong_ways: Vec::new(),
-        }
     }
 }
 

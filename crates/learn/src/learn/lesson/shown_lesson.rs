@@ -6,7 +6,7 @@
 use super::line_roles::LineRole;
 use super::markdown_line_parser::fence_name;
 use super::parser::ParsedLesson;
-use super::{AnswerKind, LabelledGoal, LessonStep, StepPresentation};
+use super::{AnswerKind, LabelledGoal, LessonStep};
 use crate::learn::markdown::to_plain_text;
 use crate::sim::Digest;
 use crate::sim::notation::VotedState;
@@ -90,13 +90,13 @@ fn join_words(text: &str) -> String {
 
 fn list_items(text: &str) -> Vec<ShownItem> {
     let Ok(parsed) = ParsedLesson::of(text) else { return Vec::new() };
-    let ParsedLesson { lesson, presentation, .. } = &parsed;
+    let lesson = &parsed.lesson;
     let mut items = Vec::new();
 
     // Steps before the first `start` block show its cluster.
     let first = lesson.steps.iter().find(|step| step.opening.is_some());
     let mut run = first.map(|step| read_blocks(&parsed, step, &["start"])).unwrap_or_default();
-    for (at, (step, shown)) in lesson.steps.iter().zip(&presentation.steps).enumerate() {
+    for (at, step) in lesson.steps.iter().enumerate() {
         if step.opening.is_some() {
             run = read_blocks(&parsed, step, &["start"]);
         }
@@ -105,7 +105,7 @@ fn list_items(text: &str) -> Vec<ShownItem> {
         let scene = digest(if drawing.is_empty() { &run } else { &drawing }.iter().map(String::as_str));
 
         items.extend(describe_question(&parsed, at, &scene));
-        items.extend(describe_task(step, shown, at, scene));
+        items.extend(describe_task(step, at, scene));
     }
     items
 }
@@ -121,7 +121,7 @@ fn read_blocks(parsed: &ParsedLesson, step: &LessonStep, names: &[&str]) -> Vec<
         if let Some(name) = fence_name(line) {
             is_inside = names.iter().any(|wanted| wanted.eq_ignore_ascii_case(name));
         } else if is_inside {
-            let line = join_words(parsed.presentation.format.strip_comment(line));
+            let line = join_words(parsed.lesson.format.strip_comment(line));
             // Pasting the votes that the checker suggests does not change what is asked.
             let state = line.starts_with("S1").then(|| VotedState::parse(&line).ok()).flatten();
             let state = state.map(|state| state.with_assumed_votes().to_string());
@@ -141,7 +141,7 @@ fn describe_question(parsed: &ParsedLesson, at: usize, scene: &str) -> Option<Sh
     let text = join_words(&to_plain_text(&question.text));
     let options: Vec<String> =
         question.choices.iter().map(|it| join_words(&to_plain_text(&it.text))).collect();
-    let kind = match parsed.presentation.steps[at].answer_kind {
+    let kind = match question.kind {
         AnswerKind::One => ItemKind::One,
         AnswerKind::Several => ItemKind::Several,
         AnswerKind::Number(_) => ItemKind::Number,
@@ -149,9 +149,10 @@ fn describe_question(parsed: &ParsedLesson, at: usize, scene: &str) -> Option<Sh
     Some(ShownItem { step: at, kind, intro, text, options, scene: scene.into(), pictured: UnusedFlag(true) })
 }
 
-fn describe_task(step: &LessonStep, shown: &StepPresentation, at: usize, scene: String) -> Option<ShownItem> {
+fn describe_task(step: &LessonStep, at: usize, scene: String) -> Option<ShownItem> {
     let condition = |goal: &LabelledGoal| {
-        let measured = shown.measure.iter().flat_map(|it| &it.goals).find(|(line, _)| *line == goal.line);
+        let measured =
+            step.scene.measure.iter().flat_map(|it| &it.goals).find(|(line, _)| *line == goal.line);
         measured.map_or_else(|| goal.goal.to_string(), |(_, condition)| join_words(condition))
     };
     let goals: Vec<String> = step.goals.iter().map(|goal| join_words(&to_plain_text(&goal.text))).collect();

@@ -2,7 +2,6 @@
 //! record the same actions as in earlier releases, or work that was handed in would no longer fit them.
 
 use super::Lesson;
-use super::display_settings::LessonPresentation;
 use crate::console::Command;
 
 impl Lesson {
@@ -18,21 +17,19 @@ impl Lesson {
 }
 
 /// Each block and control runs in a console of its own, so each has to be told of the sites.
-pub(super) fn update_links_throughout(lesson: &mut Lesson, presentation: &mut LessonPresentation) {
-    if !lesson.has_sites() && !presentation.format.updates_links() {
+pub(super) fn update_links_throughout(lesson: &mut Lesson) {
+    if !lesson.has_sites() && !lesson.format.updates_links() {
         return;
     }
 
     for step in &mut lesson.steps {
         if let Some(block) = &mut step.opening {
-            block.script.updates_links = presentation.format.updates_links();
+            block.script.updates_links = lesson.format.updates_links();
         }
         let then = step.question.iter_mut().flat_map(|question| &mut question.then);
         for script in then.chain(&mut step.solutions).chain(&mut step.wrong_ways) {
             script.updates_links = true;
         }
-    }
-    for control in presentation.steps.iter_mut().flat_map(|step| &mut step.controls) {
-        control.updates_links = true;
+        step.controls.iter_mut().for_each(|control| control.updates_links = true);
     }
 }

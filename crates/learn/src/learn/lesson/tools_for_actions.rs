@@ -1,6 +1,6 @@
 //! The tools that a step can offer, and the script commands and actions that correspond to each.
 
-use crate::console::rounds::Round;
+use crate::console::rounds::RoundCommand;
 use crate::console::{
     Command, CommandHelp, InFlightMessageAction, MembershipChange, RequestedServerRole, SiteCommand,
 };
@@ -152,14 +152,16 @@ pub(super) fn tools_for_command(command: &Command) -> &'static [&'static str] {
         Command::Send(..) => &["send", "send-heartbeat"],
         Command::Message(InFlightMessageAction::Deliver, ..)
         | Command::Exchange(..)
-        | Command::Round(Round::Deliver { .. }) => &["deliver"],
-        Command::Message(InFlightMessageAction::Drop, ..) | Command::Round(Round::DropAll) => &["drop"],
+        | Command::Round(RoundCommand::Deliver { .. }) => &["deliver"],
+        Command::Message(InFlightMessageAction::Drop, ..) | Command::Round(RoundCommand::DropAll) => {
+            &["drop"]
+        }
         Command::Message(InFlightMessageAction::Hold, ..) => &["hold"],
         Command::Message(InFlightMessageAction::Release, ..) => &["release"],
         Command::Message(InFlightMessageAction::Duplicate, ..) => &["duplicate"],
-        Command::Round(Round::Elect { .. }) => &["fire", "deliver", "drop"],
-        Command::Round(Round::Replicate { .. }) => &["deliver", "drop", "send"],
-        Command::Round(Round::Retry(_)) => &["deliver", "drop", "duplicate"],
+        Command::Round(RoundCommand::Elect { .. }) => &["fire", "deliver", "drop"],
+        Command::Round(RoundCommand::Replicate { .. }) => &["deliver", "drop", "send"],
+        Command::Round(RoundCommand::Retry(_)) => &["deliver", "drop", "duplicate"],
         Command::Change(MembershipChange::Remove(_), _) => &["remove"],
         Command::Change(MembershipChange::Leave, _) => &["leave-joint"],
         Command::Change(MembershipChange::Add(_), _) => &["add"],
@@ -172,9 +174,9 @@ pub(super) fn tools_for_command(command: &Command) -> &'static [&'static str] {
 pub(super) fn may_perform(command: &Command, action: &Action) -> bool {
     match (command, action) {
         (Command::Round(round), Action::Manual { on: true }) => round.stops_time(),
-        (Command::Round(Round::Replicate { up_to, .. }), Action::SetOptions { .. }) => up_to.is_some(),
-        (Command::Round(Round::Elect { .. }), Action::StepDown { .. })
-        | (Command::Round(Round::Replicate { .. }), Action::Fire { .. } | Action::Mislead { .. })
+        (Command::Round(RoundCommand::Replicate { up_to, .. }), Action::SetOptions { .. }) => up_to.is_some(),
+        (Command::Round(RoundCommand::Elect { .. }), Action::StepDown { .. })
+        | (Command::Round(RoundCommand::Replicate { .. }), Action::Fire { .. } | Action::Mislead { .. })
         | (
             Command::Change(MembershipChange::Learner(_) | MembershipChange::Joint { .. }, _),
             Action::Change { .. } | Action::Boot { .. },

@@ -15,7 +15,7 @@ use crate::state::page_handle::{PageHandle, PerScreenStore};
 use crate::state::store::namespaced_storage::NamespacedStorage;
 use futures_util::future::join_all;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::lesson::{Lesson, parse_presented};
+use wavetank_learn::learn::lesson::{Lesson, parse};
 use wavetank_learn::learn::markdown::{Block, InlineSpan};
 
 /// How many times the words of a title or an everyday question count.
@@ -73,13 +73,9 @@ fn collect_words(blocks: &[Block]) -> String {
 
 /// Parses a lesson, and adds its endings to its text. A teacher's endings could give away an answer.
 pub fn parse_for_search(name: &str, text: &str) -> Option<Lesson> {
-    let (mut lesson, presentation) = parse_presented(text).ok()?;
+    let mut lesson = parse(text).ok()?;
     if !is_address(name) {
-        lesson
-            .steps
-            .iter_mut()
-            .zip(presentation.steps)
-            .for_each(|(step, shown)| step.prose.extend(shown.ending));
+        lesson.steps.iter_mut().for_each(|step| step.blocks.extend(step.ending.take().map(Block::Paragraph)));
     }
     Some(lesson)
 }
@@ -109,7 +105,7 @@ impl PaletteSearchCorpus {
                 // Do not index a teacher's explanations, since a match would give away the answer.
                 let because = step.question.iter().filter(|_| !is_address(name)).map(|it| &it.because);
                 let text: Vec<String> =
-                    step.prose.iter().chain(question).chain(because).map(to_plain_text).collect();
+                    step.prose().iter().chain(question).chain(because).map(to_plain_text).collect();
                 let everyday = word_files.last().and_then(|file| list_questions(file, &key).next());
                 let label = everyday.map(String::from).or(question.map(to_plain_text)).filter(|_| number > 1);
                 let label = label.unwrap_or_else(|| title.clone());

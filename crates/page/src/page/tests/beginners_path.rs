@@ -48,7 +48,7 @@ fn a_small_picture_draws_no_decision_and_no_key_in_the_first_part() {
 #[test]
 fn a_second_press_cannot_repeat_a_steps_action() {
     let learner = open_step(1);
-    perform_control(&learner.run(), &learner.lesson().step_presentation().controls[0], 0);
+    perform_control(&learner.run(), &learner.lesson().step().controls[0], 0);
     learner.catch_up();
     assert_eq!(learner.render().attributes("[data-control], .main-button", "data-do"), ["lesson-play"]);
 }

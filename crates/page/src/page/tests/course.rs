@@ -30,7 +30,7 @@ fn render_without_trouble(learner: &Learner) -> Rendered {
     assert!(page.has(".lesson[data-watching=false]"));
     assert_eq!(page.has("[data-do=lesson-next]"), !learner.lesson().is_last());
     let has_picture = page.has(".server, .view-card, .overlap, .proof, .lesson-plot");
-    assert_eq!(has_picture, !learner.lesson().step_presentation().hides_picture);
+    assert_eq!(has_picture, !learner.lesson().step().scene.hides_picture);
     page
 }
 
@@ -53,7 +53,7 @@ fn solve_step(learner: &Learner) -> Option<usize> {
 
     let goals = open.step().goals.len();
     assert_eq!([page.count("[data-reached=false]"), page.count("[data-reached=true]")], [goals, 0]);
-    if goals > 0 && open.step_presentation().measure.is_some() {
+    if goals > 0 && open.step().scene.measure.is_some() {
         // Only workers run the trials that would tick these goals.
         let at = learner.solution()[0].strip_prefix("at=").map(String::from);
         lesson_progress_store::update_lesson(&learner.page(), |open| open.step_state.slider_at = at);
@@ -151,8 +151,8 @@ fn solve_track(track: Track) {
         assert!(learner.render().has("[data-do=next-lesson]"));
 
         let open = learner.lesson();
-        let mut steps = open.lesson.steps.iter().zip(&open.presentation.steps);
-        let needs_trials = steps.any(|(step, shown)| !step.goals.is_empty() && shown.measure.is_some());
+        let mut steps = open.lesson.steps.iter();
+        let needs_trials = steps.any(|step| !step.goals.is_empty() && step.scene.measure.is_some());
         let state = learner.show_map().attribute(&format!("[data-lesson={lesson}]"), "data-state");
         assert_eq!(state.unwrap(), if needs_trials { "begun" } else { "done" });
     }

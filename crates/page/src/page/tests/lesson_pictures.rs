@@ -118,7 +118,7 @@ fn an_inserted_step_lies_between_its_neighbours_whose_links_and_stored_answers_k
     assert_step(7);
     assert_eq!(tab.render().text("#lesson-place"), "Step 3 of 7");
     assert_eq!(tab.render().count("[data-pick]"), 5);
-    let overlap = lesson(&tab).step_presentation().majorities.as_ref().unwrap().compare().unwrap();
+    let overlap = lesson(&tab).step().scene.majorities.as_ref().unwrap().compare().unwrap();
     let picked = serde_json::from_value(json!(["S3", "S4", "S5"])).unwrap();
     assert_eq!(overlap.judge(picked).0.to_string(), "S3 is in both groups, so the entry survives.");
 

@@ -6,7 +6,7 @@ use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
 use wavetank_base::i18n::say;
 use wavetank_learn::learn::game::{Card, GameMove, GameProgress, MOVES_MAX};
-use wavetank_learn::learn::lesson::parse_presented;
+use wavetank_learn::learn::lesson::parse;
 use wavetank_learn::learn::markdown::to_plain_text;
 
 const FOUR: &str = "disk.majority.longer.newer";
@@ -291,16 +291,16 @@ fn hints_and_any_cards_lead_to_the_proof_through_stray_moves_and_reloads() {
 /// Counts what a learner reads and presses in the lesson that comes before the game.
 fn measure_opening_lesson() -> (Vec<String>, usize) {
     let text = std::fs::read_to_string("../../static/lessons/en/how-raft-works.md").unwrap();
-    let (lesson, presentation) = parse_presented(&text).unwrap();
+    let lesson = parse(&text).unwrap();
     let (mut texts, mut presses) = (Vec::new(), 0);
-    for (step, shown) in lesson.steps.iter().zip(&presentation.steps) {
-        texts.extend(step.prose.iter().chain(&shown.ending).map(to_plain_text));
-        texts.extend(shown.controls.iter().map(|it| it.label.clone()));
+    for step in &lesson.steps {
+        texts.extend(step.prose().iter().chain(&step.ending).map(to_plain_text));
+        texts.extend(step.controls.iter().map(|it| it.label.clone()));
         if let Some(question) = &step.question {
             let choices = question.choices.iter().map(|it| &it.text);
             texts.extend(choices.chain([&question.text, &question.because]).map(to_plain_text));
         }
-        presses += 1 + shown.controls.len() + usize::from(step.question.is_some());
+        presses += 1 + step.controls.len() + usize::from(step.question.is_some());
     }
     (texts, presses)
 }

@@ -31,21 +31,21 @@ fn find_revealed_question(open: &OpenLessonState, step: usize) -> Option<usize> 
 }
 
 fn draw_pages(open: &OpenLessonState) -> Html {
-    let LoadedLesson { lesson, presentation, .. } = &*open.loaded;
-    let steps: Vec<_> = lesson.steps.iter().zip(source::printable_steps(lesson, presentation)).collect();
+    let LoadedLesson { lesson, .. } = &*open.loaded;
+    let steps: Vec<_> = lesson.steps.iter().zip(source::printable_steps(lesson)).collect();
     let order = lesson.reading_order();
     let answer = |at: usize| {
         let (step, printed) = &steps[at];
         let question = step.question.as_ref()?;
         let (right, kind) =
-            (printed.right.filter(|_| !presentation.is_assignment)?, &presentation.steps[at].answer_kind);
+            (printed.right.filter(|_| !lesson.is_assignment)?, lesson.steps[at].answer_kind());
         let chosen = question.choices.iter().enumerate().filter(|(choice, _)| kind.has(right, *choice));
         let chosen: Vec<String> = chosen.map(|(_, choice)| to_plain_text(&choice.text)).collect();
         let right = if chosen.is_empty() { kind.text(right) } else { chosen.join(" · ") };
         Some(html! { <><b>{ right }</b>{ " " }{ to_plain_text(&question.because) }{ " " }</> })
     };
     let item = |(number, &at): (usize, &usize)| {
-        let ending = presentation.steps[at].ending.as_ref().map(|text| to_plain_text(text).into());
+        let ending = lesson.steps[at].ending.as_ref().map(|text| to_plain_text(text).into());
         let parts: Vec<Html> = answer(at).into_iter().chain(ending).collect();
         (!parts.is_empty()).then(|| html! { <li value={number.to_string()}>{ for parts }</li> })
     };
@@ -66,9 +66,9 @@ fn draw_step(open: &OpenLessonState, at: usize, printed: &PrintableLessonStep) -
     }
 
     let step = &open.lesson.steps[at];
-    let is_several = open.presentation.steps[at].answer_kind == AnswerKind::Several;
+    let is_several = open.lesson.steps[at].answer_kind() == &AnswerKind::Several;
     let has_cluster =
-        open.presentation.steps[at].measure.is_none() && !open.presentation.steps[at].hides_picture;
+        open.lesson.steps[at].scene.measure.is_none() && !open.lesson.steps[at].scene.hides_picture;
     let items = |texts: Vec<&Paragraph>| {
         texts.into_iter().map(|text| html! { <li>{ to_plain_text(text) }</li> }).collect::<Html>()
     };
@@ -80,7 +80,7 @@ fn draw_step(open: &OpenLessonState, at: usize, printed: &PrintableLessonStep) -
             }) }</table>
             if let Some(question) = &step.question {
                 <p><b>{ to_plain_text(&question.text) }</b>if is_several { { " " }{ say!("learn-select-all").into_html() } }</p>
-                <ul>{ items(open.presentation.steps[at].order.iter().map(|&n| &question.choices[n].text).collect()) }</ul>
+                <ul>{ items(question.order.iter().map(|&n| &question.choices[n].text).collect()) }</ul>
             }
             if !step.goals.is_empty() {
                 <p><b>{ say!("learn-goals").into_html() }</b></p>

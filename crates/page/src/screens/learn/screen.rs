@@ -34,17 +34,17 @@ use yew::prelude::*;
 fn has_layer(open: &OpenLessonState, layer: &str) -> bool {
     // Only the logs show what becomes of the writes in a trial.
     open.step_state.watched.is_some() && layer == HideablePictureLayer::Logs.name()
-        || open.step_presentation().layers.as_ref().is_none_or(|layers| layers.contains(&layer))
+        || open.step().scene.layers.as_ref().is_none_or(|layers| layers.contains(&layer))
 }
 
 /// Whether the step's `show:` line names a layer.
 fn names_layer(open: &OpenLessonState, layer: &str) -> bool {
-    open.step_presentation().layers.is_some() && has_layer(open, layer)
+    open.step().scene.layers.is_some() && has_layer(open, layer)
 }
 
 /// Whether any step shows terms. The first lessons come before them.
 fn knows_terms(open: &OpenLessonState) -> bool {
-    open.presentation.steps.iter().any(|step| step.layers.as_ref().is_none_or(|it| it.contains(&"terms")))
+    open.lesson.steps.iter().any(|step| step.scene.layers.as_ref().is_none_or(|it| it.contains(&"terms")))
 }
 
 fn draw_scene(open: &OpenLessonState, layers: LessonDisplaySettings) -> Html {
@@ -83,11 +83,11 @@ fn choose_layers(
     };
     LessonDisplaySettings {
         view,
-        is_tour: open.presentation.is_tour,
+        is_tour: open.lesson.is_tour,
         has_receipts: is_named("receipts"),
         offers_views: open.offers_views(),
         defers_view_menu: open.is_challenge() && !open.is_solved() && !open.step_state.status.can_undo,
-        inside: open.step_presentation().inside,
+        inside: open.step().scene.inside,
         inside_parts,
         has_caption: open.has_captions() && !plays_solution,
         plays_solution,
@@ -101,12 +101,12 @@ fn choose_layers(
             .collect(),
         precedes_own_term_rule: !open.is_teachers() && ends_before(&open.lesson.source, "5.4.2"),
         focus,
-        highlighted_entries: open.step_presentation().cells.clone(),
-        values: open.step_presentation().values.clone(),
+        highlighted_entries: open.step().scene.cells.clone(),
+        values: open.step().scene.values.clone(),
         offers_messages: !open.is_quiz()
-            && open.step_presentation().tools.as_ref().is_none_or(|tools| tools.iter().any(is_for_messages)),
+            && open.step().tools.as_ref().is_none_or(|tools| tools.iter().any(is_for_messages)),
         needed_messages: needed.to_vec(),
-        is_still: open.presentation.is_format_2
+        is_still: open.lesson.sets_up_screen
             && open.step().goals.is_empty()
             && open.step().solutions.is_empty()
             && open.step().question.as_ref().is_none_or(|question| question.then.is_none()),
@@ -135,12 +135,12 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
     let columns = *use_memo(step, |_| open.as_ref().and_then(source::predict_last_index).unwrap_or(0));
     let needed = use_memo(step, |_| open.as_ref().and_then(source::predict_deliveries).unwrap_or_default());
     let run_store = use_run_store();
-    let wanted_focus = open.as_ref().and_then(|open| open.step_presentation().focus);
+    let wanted_focus = open.as_ref().and_then(|open| open.step().scene.focus);
     let focus = *use_view_of(run_store, wanted_focus, |run_store, focus| {
         focus.filter(|focus| source::can_focus(run_store, *focus))
     });
     let overlap = use_memo(step, |_| {
-        let compared = open.as_ref()?.step_presentation().majorities.as_ref()?.compare();
+        let compared = open.as_ref()?.step().scene.majorities.as_ref()?.compare();
         compared
             .map_err(|error| scripted_run_playback::report_lesson_error(&page.run_store(), &error))
             .ok()
@@ -175,20 +175,19 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
     let Some(open) = open else { return Html::default() };
     // An outdated step has yet to record what it reveals.
     let is_withheld = open.is_waiting() || open.step_state.is_outdated;
-    let has_plot = !is_withheld && open.step_presentation().measure.is_some();
+    let has_plot = !is_withheld && open.step().scene.measure.is_some();
     let overlap = (*overlap).clone().filter(|_| !is_withheld);
-    let is_hidden = open.step_presentation().hides_picture;
+    let is_hidden = open.step().scene.hides_picture;
     let has_cluster =
         !is_withheld && !is_hidden && overlap.is_none() && (!has_plot || open.step_state.watched.is_some());
     // The votes would answer an assignment's question.
-    let is_examined = open.presentation.is_assignment && open.step().question.is_some();
+    let is_examined = open.lesson.is_assignment && open.step().question.is_some();
     let concluded = page.clone();
     let on_conclusion = Callback::from(move |text| {
         lesson_progress_store::update_lesson(&concluded, |open| open.step_state.conclusion = Some(text));
     });
     // Room for the entries that are still to come would hint at the answer.
-    let columns =
-        if open.presentation.is_assignment && open.pending_question().is_some() { 0 } else { columns };
+    let columns = if open.lesson.is_assignment && open.pending_question().is_some() { 0 } else { columns };
     let picture = html! {
         <>
             // A teacher may ask which rule is missing.
@@ -206,7 +205,7 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
             if has_cluster && open.has_captions() { <CaptionPanel since={(!has_captions).then_some(open.step_state.since)} explains=false /> }
         </>
     };
-    let is_tour = open.presentation.is_tour;
+    let is_tour = open.lesson.is_tour;
     html! {
         <>
             <main class={classes!("layout", page.layout.class(), (is_hidden && !is_tour).then_some("no-picture"))} id="main">

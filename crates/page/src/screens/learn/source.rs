@@ -9,8 +9,8 @@ use crate::picture::role_key;
 use crate::state::run_store::RunStore;
 use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_learn::learn::lesson::{
-    InlineReferenceTarget, LearnerStuckReason, Lesson, LessonButtonOrSlider, LessonError, LessonPresentation,
-    LessonScript, LessonStep, LessonTask, OrderingPuzzle, TaskAttempt,
+    InlineReferenceTarget, LearnerStuckReason, Lesson, LessonButtonOrSlider, LessonError, LessonScript,
+    LessonStep, LessonTask, OrderingPuzzle, TaskAttempt,
 };
 use wavetank_raft::{Index, RoleName, ServerSet, Term};
 use wavetank_sim::kv::Op;
@@ -60,10 +60,7 @@ pub struct AttemptStart {
 
 impl AttemptStart {
     fn of(run: &Run, open: &OpenLessonState) -> AttemptStart {
-        AttemptStart {
-            attempt: TaskAttempt::new(run, open.step(), open.step_presentation()),
-            actions: run.actions().len(),
-        }
+        AttemptStart { attempt: TaskAttempt::new(run, open.step()), actions: run.actions().len() }
     }
 }
 
@@ -146,7 +143,7 @@ pub fn stuck(
     attempt: &TaskAttempt,
     open: &OpenLessonState,
 ) -> Option<LearnerStuckReason> {
-    run_store.with_run(|run| attempt.stuck(run, open.step_presentation()))
+    run_store.with_run(|run| attempt.stuck(run, open.step()))
 }
 
 /// Whether the picture can be limited to these servers: all exist, and no other is a candidate or a leader.
@@ -171,7 +168,7 @@ pub fn events(run_store: &RunStore) -> u64 {
 pub fn is_as_shown(run_store: &RunStore, open: &OpenLessonState) -> bool {
     let actions =
         |run: &Run| run.actions().iter().map(|done: &TimedAction| done.action.clone()).collect::<Vec<_>>();
-    let shown = open.lesson.opening(open.progress.step).ok().filter(|_| open.presentation.is_format_2);
+    let shown = open.lesson.opening(open.progress.step).ok().filter(|_| open.lesson.sets_up_screen);
     shown.is_some_and(|shown| run_store.with_run(actions) == actions(&shown))
 }
 
@@ -250,7 +247,7 @@ pub fn opening_recording(open: &OpenLessonState, step: usize) -> Result<Recordin
 
 /// The run at the beginning of the step. A prediction that was answered has happened already.
 fn run_at_beginning(open: &OpenLessonState) -> Result<Run, LessonError> {
-    if let Some(block) = &open.step_presentation().majorities {
+    if let Some(block) = &open.step().scene.majorities {
         return block.create_run();
     }
     let mut run = open.lesson.opening(open.progress.step)?;
@@ -271,7 +268,7 @@ pub fn prediction_outcome(
         .and_then(|own| play_predicted_event(own, open))
         .or_else(|_| play_predicted_event(open.lesson.opening(open.progress.step)?, open))?;
     Ok(PredictionOutcome {
-        accepted: open.presentation.accepted(&open.lesson, open.progress.step, &run),
+        accepted: open.lesson.accepted(open.progress.step, &run),
         clip: PlaybackClip::since(&run, before),
         attempt_start: AttemptStart::of(&run, open),
     })
@@ -288,7 +285,7 @@ pub fn restore_answer(open: &OpenLessonState) -> Option<ChosenAndCorrectAnswer> 
         return Some(saved);
     }
     let (run, _) = play_predicted_event(open.lesson.opening(step).ok()?, open).ok()?;
-    ChosenAndCorrectAnswer::new(saved.chosen, open.presentation.accepted(&open.lesson, step, &run))
+    ChosenAndCorrectAnswer::new(saved.chosen, open.lesson.accepted(step, &run))
 }
 
 /// Lets the predicted event happen in a run. Returns the run, and the moment before the event.
@@ -299,8 +296,7 @@ fn play_predicted_event(
     let before = moment(&run);
     open.step().play_predicted_event(&mut run)?;
     let question = open.step().question.as_ref();
-    let decided =
-        question.is_none() || open.presentation.right(&open.lesson, open.progress.step, &run).is_some();
+    let decided = question.is_none() || open.lesson.right(open.progress.step, &run).is_some();
     let nothing = || LessonError { line: open.step().line, what: say!("learn-undecided") };
     decided.then_some((run, before)).ok_or_else(nothing)
 }
@@ -352,15 +348,15 @@ pub fn predict_last_index(open: &OpenLessonState) -> Option<u64> {
 
 /// Returns each step's initial state for printing, or the final state of a step without goals. One run
 /// continues through the steps, as far as they can be played.
-pub fn printable_steps(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<PrintableLessonStep> {
+pub fn printable_steps(lesson: &Lesson) -> Vec<PrintableLessonStep> {
     let mut run = None;
     let step = |(at, step): (usize, &LessonStep)| {
         if at == 0 || step.opening.is_some() {
             run = lesson.opening(at).ok();
         }
-        let right = |run: &Run| presentation.right(lesson, at, run);
+        let right = |run: &Run| lesson.right(at, run);
         let mut printed = run.as_mut().map(|run| print_and_play(step, run, &right)).unwrap_or_default();
-        if let Some(block) = &presentation.steps[at].majorities {
+        if let Some(block) = &lesson.steps[at].scene.majorities {
             printed.servers = block.create_run().map(|own| describe_servers(&own)).unwrap_or_default();
         }
         printed

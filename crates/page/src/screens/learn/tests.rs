@@ -22,7 +22,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use wavetank_grading::{ClassGrades, SubmittedFile};
 use wavetank_learn::learn::edits::{ChoiceFate, Decisions, ItemEdit};
-use wavetank_learn::learn::lesson::{ShownLesson, parse_presented, without_solutions};
+use wavetank_learn::learn::lesson::{ShownLesson, parse, without_solutions};
 use wavetank_learn::learn::stored_progress::StoredProgress;
 use wavetank_sim::sim::Setup;
 use wavetank_sim::timeline::StartState;
@@ -93,20 +93,13 @@ impl StudentTab {
         is_returned: bool,
         step: usize,
     ) {
-        let (lesson, presentation) = parse_presented(text).unwrap();
-        let (versioned_name, shown) = (Some(presentation.progress_name(ADDRESS)), Some(Rc::new(shown)));
+        let lesson = parse(text).unwrap();
+        let (versioned_name, shown) = (Some(lesson.progress_name(ADDRESS)), Some(Rc::new(shown)));
         let decisions = Rc::new(decisions.clone());
         self.0.open_lesson(ADDRESS, step);
         step_navigation::open_loaded(
             &self.0.latest(),
-            Some(LoadedLesson {
-                presentation,
-                versioned_name,
-                shown,
-                decisions,
-                is_returned,
-                ..lesson.into()
-            }),
+            Some(LoadedLesson { versioned_name, shown, decisions, is_returned, ..lesson.into() }),
         );
     }
 

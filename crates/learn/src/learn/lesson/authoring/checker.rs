@@ -9,7 +9,7 @@ use crate::collections::sort_by_key;
 use crate::i18n::{LocalizedText, say};
 use crate::learn::lesson::experiment_cache::ExperimentResultsCache;
 use crate::learn::lesson::parser::ParsedLesson;
-use crate::learn::lesson::{Lesson, LessonError, LessonPresentation};
+use crate::learn::lesson::{Lesson, LessonError};
 
 /// The result of checking a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -34,16 +34,15 @@ pub fn check_lesson(text: &str, is_assignment: bool, report: &mut dyn FnMut(u32)
         Ok(parsed) => parsed,
         Err(error) => return LessonCheck { errors: vec![error], ..LessonCheck::default() },
     };
-    let ParsedLesson { lesson, presentation, .. } = &parsed;
+    let ParsedLesson { lesson, .. } = &parsed;
 
     let mut cache = ExperimentResultsCache::default();
-    let mut errors = [parsed.errors.clone(), validate_runs(lesson, presentation)].concat();
-    errors.extend(validate_experiments(lesson, presentation, &mut cache, report));
-    let mut warnings =
-        [list_warnings(lesson, presentation), list_mild_warnings(lesson, presentation)].concat();
+    let mut errors = [parsed.errors.clone(), validate_runs(lesson)].concat();
+    errors.extend(validate_experiments(lesson, &mut cache, report));
+    let mut warnings = [list_warnings(lesson), list_mild_warnings(lesson)].concat();
 
     let mut copy = None;
-    if !presentation.is_assignment && (is_assignment || has_points(presentation)) {
+    if !lesson.is_assignment && (is_assignment || has_points(lesson)) {
         let (text, flaws) = create_copy(&parsed);
         copy = is_assignment.then_some(text);
         for LessonError { line, what } in flaws {
@@ -59,26 +58,26 @@ pub fn check_lesson(text: &str, is_assignment: bool, report: &mut dyn FnMut(u32)
     sort_by_key(&mut warnings, |warning| warning.line);
     errors.dedup();
     warnings.retain(|warning| errors.iter().all(|error| error.line != warning.line));
-    LessonCheck { errors, warnings, copy, key: describe_key(lesson, presentation, &mut cache) }
+    LessonCheck { errors, warnings, copy, key: describe_key(lesson, &mut cache) }
 }
 
 /// Returns what may make a lesson's marks wrong: its errors, and the warnings about its answers. Experiments are
 /// not run, since they can take minutes.
 #[must_use]
-pub fn list_key_flaws(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<LessonError> {
+pub fn list_key_flaws(lesson: &Lesson) -> Vec<LessonError> {
     let choices = lesson.steps.iter().flat_map(|step| &step.question).flat_map(|question| &question.choices);
-    let mut warnings = list_warnings(lesson, presentation);
+    let mut warnings = list_warnings(lesson);
     warnings.retain(|warning| choices.clone().any(|choice| choice.line == warning.line));
-    [validate_runs(lesson, presentation), warnings].concat()
+    [validate_runs(lesson), warnings].concat()
 }
 
-fn list_warnings(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<LessonError> {
-    if presentation.is_strict() { Vec::new() } else { list_findings(lesson, presentation) }
+fn list_warnings(lesson: &Lesson) -> Vec<LessonError> {
+    if lesson.is_strict() { Vec::new() } else { list_findings(lesson) }
 }
 
 /// Returns what would mislead a student or the author. It is no error in any format, since releases accepted it.
-fn list_mild_warnings(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<LessonError> {
-    [presentation.warnings.clone(), find_unplayable_tasks(lesson, presentation)].concat()
+fn list_mild_warnings(lesson: &Lesson) -> Vec<LessonError> {
+    [lesson.warnings.clone(), find_unplayable_tasks(lesson)].concat()
 }
 
 /// Returns what to tell the author when [`check_lesson`] begins to report.
@@ -88,6 +87,6 @@ pub fn describe_slow_check() -> LocalizedText {
 }
 
 /// A lesson with `points:` is probably going to be an assignment.
-fn has_points(presentation: &LessonPresentation) -> bool {
-    presentation.steps.iter().any(|step| step.question_points.or(step.goal_points).is_some())
+fn has_points(lesson: &Lesson) -> bool {
+    lesson.steps.iter().any(|step| step.question_points().or(step.goal_points).is_some())
 }

@@ -7,30 +7,28 @@ use crate::kv::Op;
 use crate::learn::lesson::line_roles::StepPart;
 use crate::learn::lesson::script::is_bounded;
 use crate::learn::lesson::tools_for_actions::tools_for_action;
-use crate::learn::lesson::{Lesson, LessonButtonOrSlider, LessonError, LessonPresentation, LessonScript};
+use crate::learn::lesson::{Lesson, LessonButtonOrSlider, LessonError, LessonScript};
 use crate::sim::Action;
 use crate::timeline::Run;
 
 /// Reports each task none of whose solutions a student can follow.
-pub(crate) fn find_unplayable_tasks(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<LessonError> {
+pub(crate) fn find_unplayable_tasks(lesson: &Lesson) -> Vec<LessonError> {
     let check = |at: usize| {
-        let (step, shown) = (&lesson.steps[at], &presentation.steps[at]);
-        let is_intact = [StepPart::Tools, StepPart::Solution].into_iter().all(|part| shown.is_intact(part));
-        let tools = shown
+        let step = &lesson.steps[at];
+        let is_intact = [StepPart::Tools, StepPart::Solution].into_iter().all(|part| step.is_intact(part));
+        let tools = step
             .tools
             .as_ref()
-            .filter(|_| is_intact && !step.goals.is_empty() && shown.measure.is_none())?;
+            .filter(|_| is_intact && !step.goals.is_empty() && step.scene.measure.is_none())?;
 
         let mut run = lesson.opening(at).ok()?;
         step.play_predicted_event(&mut run).ok()?;
-        let lines = step
-            .solutions
-            .iter()
-            .map(|solution| find_unplayable_line(&run, solution, tools, &shown.controls));
+        let lines =
+            step.solutions.iter().map(|solution| find_unplayable_line(&run, solution, tools, &step.controls));
         let line = *lines.collect::<Option<Vec<usize>>>()?.first()?;
         Some(LessonError { line, what: say!("lesson-no-control") })
     };
-    list_playable_steps(lesson, presentation).into_iter().filter_map(check).collect()
+    list_playable_steps(lesson).into_iter().filter_map(check).collect()
 }
 
 /// Returns the line of the first command that no control performs. A solution that fails is among the lesson's

@@ -7,8 +7,7 @@ use crate::i18n::say;
 use crate::learn::lesson::line_roles::StepPart;
 use crate::learn::lesson::script::is_bounded;
 use crate::learn::lesson::{
-    ChoiceCorrectnessRule, GoalTracker, Lesson, LessonError, LessonPresentation, LessonScript,
-    LessonStartBlock, LessonStep, StepPresentation,
+    ChoiceCorrectnessRule, GoalTracker, Lesson, LessonError, LessonScript, LessonStartBlock, LessonStep,
 };
 use crate::raft::{Index, Term};
 use crate::sim::notation::VotedState;
@@ -16,23 +15,23 @@ use crate::timeline::Run;
 use std::collections::BTreeMap;
 
 /// Returns the parser's findings, and those that need the simulator.
-pub(crate) fn list_findings(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<LessonError> {
+pub(crate) fn list_findings(lesson: &Lesson) -> Vec<LessonError> {
     // A students' copy has lost the marks and conditions that findings depend on.
-    if presentation.is_assignment {
+    if lesson.is_assignment {
         return Vec::new();
     }
 
-    let mut findings = presentation.findings.clone();
+    let mut findings = lesson.findings.clone();
     // A violation stays in the run until a step has a new start.
     let mut is_violation_known = false;
     // For each entry in `values:` since a `start` block: its step's line, and whether a run has had it.
     let mut values = BTreeMap::new();
     let mut start = 0;
-    for at in list_playable_steps(lesson, presentation) {
-        let (step, shown) = (&lesson.steps[at], &presentation.steps[at]);
+    for at in list_playable_steps(lesson) {
+        let step = &lesson.steps[at];
         if let Some(block) = &step.opening {
             start = at;
-            is_violation_known = is_start_in_question(lesson, presentation, at);
+            is_violation_known = is_start_in_question(lesson, at);
             if !is_violation_known {
                 findings.extend(find_missing_votes(block));
             }
@@ -41,13 +40,13 @@ pub(crate) fn list_findings(lesson: &Lesson, presentation: &LessonPresentation) 
             }
         }
 
-        let Some(runs) = play_step(lesson, at, shown, &mut findings) else { continue };
-        for (index, term, _) in &shown.values {
+        let Some(runs) = play_step(lesson, at, &mut findings) else { continue };
+        for (index, term, _) in &step.scene.values {
             let (_, is_drawn) = values.entry((start, *index, *term)).or_insert((step.line, false));
             *is_drawn = *is_drawn || runs.iter().any(|(_, run)| has_had_entry(run, *index, *term));
         }
-        findings.extend(find_unchecked_marks(shown, &runs[0].1));
-        findings.extend(find_missing_server(step, shown, &runs));
+        findings.extend(find_unchecked_marks(step, &runs[0].1));
+        findings.extend(find_missing_server(step, &runs));
         if !is_violation_known
             && let Some(finding) = runs.iter().find_map(|(line, run)| find_violation(*line, run))
         {
@@ -63,20 +62,15 @@ pub(crate) fn list_findings(lesson: &Lesson, presentation: &LessonPresentation) 
 }
 
 /// Whether a question asks if the state in this step's `start` block can occur.
-fn is_start_in_question(lesson: &Lesson, presentation: &LessonPresentation, at: usize) -> bool {
-    let steps = lesson.steps.iter().zip(&presentation.steps).enumerate().skip(at);
-    let mut same_run = steps.take_while(|(other, (step, _))| *other == at || step.opening.is_none());
-    same_run.any(|(_, (_, shown))| shown.asks_reachability)
+fn is_start_in_question(lesson: &Lesson, at: usize) -> bool {
+    let steps = lesson.steps.iter().enumerate().skip(at);
+    let same_run = steps.take_while(|(other, step)| *other == at || step.opening.is_none());
+    same_run.flat_map(|(_, step)| &step.question).any(|question| question.asks_reachability)
 }
 
 /// Returns the run after the step's prediction, and those after its solutions, each with a line. What can't be
 /// played is among the lesson's errors.
-fn play_step(
-    lesson: &Lesson,
-    at: usize,
-    shown: &StepPresentation,
-    findings: &mut Vec<LessonError>,
-) -> Option<Vec<(usize, Run)>> {
+fn play_step(lesson: &Lesson, at: usize, findings: &mut Vec<LessonError>) -> Option<Vec<(usize, Run)>> {
     let step = &lesson.steps[at];
     let mut opened = lesson.opening(at).ok()?;
     if let Some(then) = step.question.as_ref().and_then(|question| question.then.as_ref()) {
@@ -84,13 +78,13 @@ fn play_step(
     }
 
     let mut runs = vec![(step.line, opened.clone())];
-    if shown.is_intact(StepPart::Solution) {
+    if step.is_intact(StepPart::Solution) {
         for solution in &step.solutions {
             let mut run = opened.clone();
             runs.extend(play(solution, &mut run, findings).map(|()| (solution.line, run)));
         }
     }
-    if shown.is_intact(StepPart::Task) {
+    if step.is_intact(StepPart::Task) {
         for way in &step.wrong_ways {
             play(way, &mut opened.clone(), findings);
         }
@@ -119,18 +113,21 @@ fn play(script: &LessonScript, run: &mut Run, findings: &mut Vec<LessonError>) -
 
 /// Compares the `[x]` and `[ ]` of answers with their conditions, after the predicted event. A mark that disagrees
 /// would cost students points, so it is an error in every format.
-pub(crate) fn list_refuted_marks(step: &LessonStep, shown: &StepPresentation, run: &Run) -> Vec<LessonError> {
-    let mut errors = shown.refuted_claims.clone();
-    if shown.marked_conditions.is_empty() {
+pub(crate) fn list_refuted_marks(step: &LessonStep, run: &Run) -> Vec<LessonError> {
+    let Some(question) = &step.question else { return Vec::new() };
+    let mut errors = question.refuted_claims.clone();
+    if question.marked_conditions.is_empty() {
         return errors;
     }
 
     let mut watch =
-        GoalTracker::new(run, shown.marked_conditions.iter().map(|(_, goal)| goal.clone()).collect());
+        GoalTracker::new(run, question.marked_conditions.iter().map(|(_, goal)| goal.clone()).collect());
     watch.follow(run, u64::MAX);
-    for ((line, goal), holds) in shown.marked_conditions.iter().zip(watch.holds()) {
-        let mut choices = step.question.iter().flat_map(|question| &question.choices);
-        let right = choices.any(|it| it.line == *line && it.right == ChoiceCorrectnessRule::Stated(true));
+    for ((line, goal), holds) in question.marked_conditions.iter().zip(watch.holds()) {
+        let right = question
+            .choices
+            .iter()
+            .any(|it| it.line == *line && it.right == ChoiceCorrectnessRule::Stated(true));
         if right != *holds && goal.is_decided(&(run.world(), run.checker())) {
             errors.push(LessonError { line: *line, what: say!("lesson-wrong-mark", right) });
         }
@@ -138,21 +135,17 @@ pub(crate) fn list_refuted_marks(step: &LessonStep, shown: &StepPresentation, ru
     errors
 }
 
-fn find_unchecked_marks(shown: &StepPresentation, run: &Run) -> Vec<LessonError> {
-    let unknown =
-        shown.marked_conditions.iter().filter(|(_, goal)| !goal.is_decided(&(run.world(), run.checker())));
+fn find_unchecked_marks(step: &LessonStep, run: &Run) -> Vec<LessonError> {
+    let conditions = step.question.iter().flat_map(|question| &question.marked_conditions);
+    let unknown = conditions.filter(|(_, goal)| !goal.is_decided(&(run.world(), run.checker())));
     unknown.map(|(line, _)| LessonError { line: *line, what: say!("lesson-fate-unknown") }).collect()
 }
 
-fn find_missing_server(
-    step: &LessonStep,
-    shown: &StepPresentation,
-    runs: &[(usize, Run)],
-) -> Option<LessonError> {
+fn find_missing_server(step: &LessonStep, runs: &[(usize, Run)]) -> Option<LessonError> {
     // A button that works may name a server that it adds.
-    let disabled = shown.controls.iter().filter(|it| it.actions(&runs[0].1, it.first_value()).is_err());
+    let disabled = step.controls.iter().filter(|it| it.actions(&runs[0].1, it.first_value()).is_err());
     let mut servers =
-        shown.cells.iter().map(|(server, _)| *server).chain(disabled.flat_map(|it| it.servers()));
+        step.scene.cells.iter().map(|(server, _)| *server).chain(disabled.flat_map(|it| it.servers()));
     let server = servers.find(|id| runs.iter().all(|(_, run)| run.world().server(*id).is_none()))?;
     Some(LessonError { line: step.line, what: say!("lesson-point-unknown", server) })
 }

@@ -5,28 +5,24 @@ use crate::i18n::say;
 use crate::learn::lesson::experiment_cache::ExperimentResultsCache;
 use crate::learn::lesson::line_roles::StepPart;
 use crate::learn::lesson::parser::ParsedLesson;
-use crate::learn::lesson::{AnswerKind, Lesson, LessonPresentation};
+use crate::learn::lesson::{AnswerKind, Lesson};
 use crate::learn::markdown::to_plain_text;
 use crate::timeline::Run;
 
 /// Lists each question with its right answers, and each task. Steps have their numbers on the screen.
-pub(crate) fn describe_key(
-    lesson: &Lesson,
-    presentation: &LessonPresentation,
-    cache: &mut ExperimentResultsCache,
-) -> String {
-    if presentation.is_assignment {
+pub(crate) fn describe_key(lesson: &Lesson, cache: &mut ExperimentResultsCache) -> String {
+    if lesson.is_assignment {
         return String::new();
     }
 
     let mut lines = Vec::new();
-    for at in list_playable_steps(lesson, presentation) {
-        lines.extend(describe_question(lesson, presentation, at, cache).unwrap_or_default());
+    for at in list_playable_steps(lesson) {
+        lines.extend(describe_question(lesson, at, cache).unwrap_or_default());
 
         let goals: Vec<String> =
             lesson.steps[at].goals.iter().map(|goal| to_plain_text(&goal.text)).collect();
         if !goals.is_empty() {
-            let points = presentation.steps[at].goal_points.unwrap_or(1);
+            let points = lesson.steps[at].goal_points.unwrap_or(1);
             lines.push(
                 say!("key-item", step = lesson.position_of(at), task = true, points, text = goals.join("; "))
                     .into(),
@@ -36,31 +32,26 @@ pub(crate) fn describe_key(
     lines.iter().map(|line| format!("  {line}\n")).collect()
 }
 
-fn describe_question(
-    lesson: &Lesson,
-    presentation: &LessonPresentation,
-    at: usize,
-    cache: &mut ExperimentResultsCache,
-) -> Option<Vec<String>> {
-    let (step, shown) = (&lesson.steps[at], &presentation.steps[at]);
+fn describe_question(lesson: &Lesson, at: usize, cache: &mut ExperimentResultsCache) -> Option<Vec<String>> {
+    let step = &lesson.steps[at];
     let question = step.question.as_ref()?;
-    if !shown.is_intact(StepPart::Question) {
+    if !step.is_intact(StepPart::Question) {
         return None;
     }
     let mut run = lesson.opening(at).ok()?;
     step.play_predicted_event(&mut run).ok()?;
 
-    let points = shown.question_points.unwrap_or(1);
+    let points = question.points.unwrap_or(1);
     let text = to_plain_text(&question.text);
     let mut lines = vec![say!("key-item", step = lesson.position_of(at), task = false, points, text).into()];
-    if matches!(shown.answer_kind, AnswerKind::Number(_)) {
-        lines.extend(presentation.accepted(lesson, at, &run).iter().map(|number| format!("  = {number}")));
+    if matches!(question.kind, AnswerKind::Number(_)) {
+        lines.extend(lesson.accepted(at, &run).iter().map(|number| format!("  = {number}")));
     }
 
     let right = question.right_choices(&run);
     for (number, choice) in question.choices.iter().enumerate() {
         let mark = if right.contains(&number) { 'x' } else { ' ' };
-        let measured = shown.measure.as_ref().and_then(|it| it.measure_answer(choice.line, cache)?.ok());
+        let measured = step.scene.measure.as_ref().and_then(|it| it.measure_answer(choice.line, cache)?.ok());
         let values = measured
             .map(|(holds, values)| format!(" {}", say!("key-measured", holds, values)))
             .unwrap_or_default();
@@ -72,15 +63,15 @@ fn describe_question(
 /// Lists the cluster's state in each step: as it opens, after the predicted event, and after each way.
 #[must_use]
 pub fn describe_states(text: &str) -> String {
-    let Ok(ParsedLesson { lesson, presentation, .. }) = ParsedLesson::of(text) else { return String::new() };
-    let playable = list_playable_steps(&lesson, &presentation);
+    let Ok(ParsedLesson { lesson, .. }) = ParsedLesson::of(text) else { return String::new() };
+    let playable = list_playable_steps(&lesson);
     let mut lines = String::new();
     for (position, at) in (1_usize..).zip(lesson.reading_order()).filter(|(_, at)| playable.contains(at)) {
-        if presentation.steps[at].measure.is_some() {
+        if lesson.steps[at].scene.measure.is_some() {
             continue;
         }
         let step = &lesson.steps[at];
-        let drawn = presentation.steps[at].majorities.as_ref().map(|block| block.create_run());
+        let drawn = lesson.steps[at].scene.majorities.as_ref().map(|block| block.create_run());
         // What can't be played is among the lesson's errors. The state shows how far it got.
         let Ok(mut run) = drawn.unwrap_or_else(|| lesson.opening(at)) else { continue };
         let mut tell = |moment: &str, run: &Run| {

@@ -1,22 +1,22 @@
 //! Decides what the checker can play of a lesson with syntax errors.
 
+use crate::learn::lesson::Lesson;
 use crate::learn::lesson::line_roles::StepPart;
-use crate::learn::lesson::{Lesson, LessonPresentation};
 
 /// Returns the steps whose runs depend on no line with a syntax error.
-pub(crate) fn list_playable_steps(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<usize> {
-    let steps = lesson.steps.iter().zip(&presentation.steps);
+pub(crate) fn list_playable_steps(lesson: &Lesson) -> Vec<usize> {
+    let steps = lesson.steps.iter();
     // Steps before the first `start` block show that block's state.
-    let first = steps.clone().find(|(step, _)| step.opening.is_some());
-    let mut is_playable = first.is_none_or(|(_, shown)| shown.is_intact(StepPart::Run));
+    let first = steps.clone().find(|step| step.opening.is_some());
+    let mut is_playable = first.is_none_or(|step| step.is_intact(StepPart::Run));
 
     let mut playable = Vec::new();
-    for (at, (step, shown)) in steps.enumerate() {
-        is_playable = (is_playable || step.opening.is_some()) && shown.is_intact(StepPart::Run);
+    for (at, step) in steps.enumerate() {
+        is_playable = (is_playable || step.opening.is_some()) && step.is_intact(StepPart::Run);
         if is_playable {
             playable.push(at);
         }
-        is_playable &= shown.is_intact(StepPart::Solution);
+        is_playable &= step.is_intact(StepPart::Solution);
     }
     playable
 }

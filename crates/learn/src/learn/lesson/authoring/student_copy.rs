@@ -5,23 +5,23 @@ use super::validate::validate_runs;
 use crate::i18n::say;
 use crate::learn::lesson::line_roles::LineRole;
 use crate::learn::lesson::parser::ParsedLesson;
-use crate::learn::lesson::{Lesson, LessonError, LessonPresentation, LessonStep, parse_presented};
+use crate::learn::lesson::{Lesson, LessonError, LessonStep, parse};
 
-/// The students' copy. It names the lesson's [`LessonPresentation::students_version`], so that their work is graded against the lesson itself.
+/// The students' copy. It names the lesson's [`Lesson::students_version`], so that their work is graded against the lesson itself.
 ///
 /// # Errors
 /// What is wrong with the lesson, or why it can't be done without its solutions.
 pub fn without_solutions(text: &str) -> Result<String, Vec<LessonError>> {
     let parsed = ParsedLesson::of(text).map_err(|error| vec![error])?;
     fail_if_any(parsed.errors.clone())?;
-    if parsed.presentation.is_assignment {
+    if parsed.lesson.is_assignment {
         return Ok(text.into());
     }
-    fail_if_any(validate_runs(&parsed.lesson, &parsed.presentation))?;
+    fail_if_any(validate_runs(&parsed.lesson))?;
 
     let (copy, errors) = create_copy(&parsed);
     fail_if_any(errors)?;
-    parse_presented(&copy)?;
+    parse(&copy)?;
     Ok(copy)
 }
 
@@ -31,7 +31,7 @@ fn fail_if_any(errors: Vec<LessonError>) -> Result<(), Vec<LessonError>> {
 
 /// Returns the students' copy, and why it would not work.
 pub(crate) fn create_copy(parsed: &ParsedLesson) -> (String, Vec<LessonError>) {
-    let ParsedLesson { lesson, presentation, lines, .. } = parsed;
+    let ParsedLesson { lesson, lines, .. } = parsed;
     let mut roles: Vec<LineRole> = lines.iter().map(|(_, role)| role.clone()).collect();
     let mut errors = Vec::new();
     for step in &lesson.steps {
@@ -51,7 +51,7 @@ pub(crate) fn create_copy(parsed: &ParsedLesson) -> (String, Vec<LessonError>) {
         }
         copy += "\n";
         if Some(at) == title {
-            copy += &format!("assignment: {}\n", presentation.students_version);
+            copy += &format!("assignment: {}\n", lesson.students_version);
         }
     }
 
@@ -63,10 +63,8 @@ pub(crate) fn create_copy(parsed: &ParsedLesson) -> (String, Vec<LessonError>) {
     }
 
     if let Ok(copied) = ParsedLesson::of(&copy) {
-        let steps = list_playable_steps(lesson, presentation).into_iter();
-        errors.extend(
-            steps.filter_map(|at| check_step_without_solutions(lesson, presentation, &copied.lesson, at)),
-        );
+        let steps = list_playable_steps(lesson).into_iter();
+        errors.extend(steps.filter_map(|at| check_step_without_solutions(lesson, &copied.lesson, at)));
     }
     (copy, errors)
 }
@@ -105,32 +103,27 @@ fn hide_explanation(step: &LessonStep, end: usize, roles: &mut [LineRole]) -> Re
 }
 
 /// Returns an error if the step would not work in the students' copy.
-fn check_step_without_solutions(
-    lesson: &Lesson,
-    presentation: &LessonPresentation,
-    copy: &Lesson,
-    at: usize,
-) -> Option<LessonError> {
-    if presentation.steps[at].measure.is_some() {
+fn check_step_without_solutions(lesson: &Lesson, copy: &Lesson, at: usize) -> Option<LessonError> {
+    if lesson.steps[at].scene.measure.is_some() {
         return None;
     }
     let step = &lesson.steps[at];
     let is_about_run = step.question.as_ref().is_some_and(|question| {
         question.then.is_some()
-            || presentation.is_strict() && !presentation.steps[at].marked_conditions.is_empty()
+            || lesson.is_strict() && !question.marked_conditions.is_empty()
             || question
                 .choices
                 .iter()
                 .any(|it| matches!(it.right, crate::learn::lesson::ChoiceCorrectnessRule::If(_)))
     });
-    let is_number = matches!(presentation.steps[at].answer_kind, crate::learn::lesson::AnswerKind::Number(_));
+    let is_number = matches!(step.answer_kind(), crate::learn::lesson::AnswerKind::Number(_));
     let opening = |lesson: &Lesson| lesson.opening(at).ok().map(|run| run.recording());
     if (is_about_run || is_number || !step.solutions.is_empty()) && Some(opening(lesson)?) != opening(copy) {
         return Some(LessonError { line: step.line, what: say!("lesson-needs-solution") });
     }
 
     let task = copy.task(at).ok().filter(|_| !step.goals.is_empty())?;
-    let own = lesson.task(at).ok().filter(|_| presentation.steps[at].spoiled.is_empty())?;
+    let own = lesson.task(at).ok().filter(|_| lesson.steps[at].spoiled.is_empty())?;
     let barred = step.solutions.iter().find(|it| own.play(it).is_some() && task.play(it).is_none())?;
     Some(LessonError { line: barred.line, what: say!("lesson-needs-tools") })
 }

@@ -9,8 +9,8 @@ use crate::learn::lesson::markdown_line_parser::suspect_directive;
 use crate::learn::lesson::script::{LessonCommand, LessonScript};
 use crate::learn::lesson::tools_for_actions::{tool_name, tools_for_command};
 use crate::learn::lesson::{
-    AnswerChoice, AnswerKind, ChoiceCorrectnessRule, GoalTracker, InlineSpan, Lesson, LessonError,
-    LessonPresentation, LessonStep, StepPresentation, TaskAttempt,
+    AnswerChoice, AnswerKind, ChoiceCorrectnessRule, GoalTracker, Lesson, LessonError, LessonStep,
+    TaskAttempt,
 };
 use crate::raft::ServerSet;
 use crate::sim::Action;
@@ -19,54 +19,31 @@ use crate::timeline::Run;
 /// Returns a parsed lesson's errors.
 ///
 /// A valid lesson's steps all start, each prediction has a right answer, every solution reaches all
-/// goals with the offered tools, and no `wrong` block reaches them.
+/// goals with the offered tools, and no `wrong` block reaches them. Its experiments give the stated results.
 #[must_use]
 pub fn judge(lesson: &Lesson) -> Vec<LessonError> {
-    // Without the file, only the line of each paragraph's step is known.
-    let paragraphs = lesson.steps.iter().flat_map(|step| step.prose.iter().map(|text| (step.line, text)));
-    // Rebuild the source text. Adjacent spans are joined by a backslash, since an escape splits a span.
-    let as_typed = |span: &InlineSpan| match span {
-        InlineSpan::Plain(words) => words.clone(),
-        InlineSpan::Strong(words) => format!("**{words}**"),
-        _ => "``".into(),
-    };
-    let colon_lines =
-        paragraphs.map(|(line, text)| (line, Vec::from_iter(text.iter().map(as_typed)).join("\\")));
-    judge_presented(
-        lesson,
-        &LessonPresentation { colon_lines: colon_lines.collect(), ..LessonPresentation::plain(lesson) },
-    )
-}
-
-/// Like [`judge`], but also checks that `goal:` conditions hold at once, and that experiments give the stated
-/// results.
-#[must_use]
-pub fn judge_presented(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<LessonError> {
     let mut cache = ExperimentResultsCache::default();
-    [validate_runs(lesson, presentation), validate_experiments(lesson, presentation, &mut cache, &mut |_| {})]
-        .concat()
+    [validate_runs(lesson), validate_experiments(lesson, &mut cache, &mut |_| {})].concat()
 }
 
 /// Validates everything except the experiments, which can take seconds.
-pub(crate) fn validate_runs(lesson: &Lesson, presentation: &LessonPresentation) -> Vec<LessonError> {
-    let mut errors = presentation.doubtful_lines();
-    let steps = list_playable_steps(lesson, presentation).into_iter();
-    for error in
-        steps.flat_map(|at| validate_step(lesson, presentation, at).unwrap_or_else(|error| vec![error]))
-    {
+pub(crate) fn validate_runs(lesson: &Lesson) -> Vec<LessonError> {
+    let mut errors = lesson.doubtful_lines();
+    let steps = list_playable_steps(lesson).into_iter();
+    for error in steps.flat_map(|at| validate_step(lesson, at).unwrap_or_else(|error| vec![error])) {
         // Every step that goes on from a faulty block fails in the same way.
         if !errors.contains(&error) {
             errors.push(error);
         }
     }
 
-    if presentation.is_strict() {
-        errors.extend(list_findings(lesson, presentation));
+    if lesson.is_strict() {
+        errors.extend(list_findings(lesson));
     }
     errors
 }
 
-impl LessonPresentation {
+impl Lesson {
     /// The lines that are shown as text, but look like directives.
     #[must_use]
     pub fn doubtful_lines(&self) -> Vec<LessonError> {
@@ -74,44 +51,35 @@ impl LessonPresentation {
     }
 }
 
-fn validate_step(
-    lesson: &Lesson,
-    presentation: &LessonPresentation,
-    at: usize,
-) -> Result<Vec<LessonError>, LessonError> {
-    let (step, shown) = (&lesson.steps[at], &presentation.steps[at]);
+fn validate_step(lesson: &Lesson, at: usize) -> Result<Vec<LessonError>, LessonError> {
+    let step = &lesson.steps[at];
     let mut run = lesson.opening(at)?;
     let mut errors = Vec::new();
     let from = run.world().events();
     step.play_predicted_event(&mut run)?;
-    errors.extend(shown.majorities.as_ref().and_then(|block| block.compare().err()));
-    errors.extend(shown.focus.and_then(|focus| validate_focus(step, focus, &run)));
-    let unknown = shown.inside.filter(|id| run.world().server(*id).is_none());
+    errors.extend(step.scene.majorities.as_ref().and_then(|block| block.compare().err()));
+    errors.extend(step.scene.focus.and_then(|focus| validate_focus(step, focus, &run)));
+    let unknown = step.scene.inside.filter(|id| run.world().server(*id).is_none());
     errors.extend(
         unknown.map(|server| LessonError { line: step.line, what: say!("lesson-inside-unknown", server) }),
     );
-    if presentation.is_assignment {
+    if lesson.is_assignment {
         return Ok(errors);
     }
 
     errors.extend(validate_rule(step, &run, from));
-    errors.extend(list_refuted_marks(step, shown, &run));
-    if shown.is_intact(StepPart::Question) {
-        errors.extend(validate_question(lesson, presentation, at, &run));
+    errors.extend(list_refuted_marks(step, &run));
+    if step.is_intact(StepPart::Question) {
+        errors.extend(validate_question(lesson, at, &run));
     }
-    if shown.measure.is_none() {
-        errors.extend(validate_solutions(lesson, step, shown, &run));
-        errors.extend(validate_wrong_ways(step, shown, &run));
+    if step.scene.measure.is_none() {
+        errors.extend(validate_solutions(lesson, step, &run));
+        errors.extend(validate_wrong_ways(step, &run));
     }
     Ok(errors)
 }
 
-fn validate_solutions(
-    lesson: &Lesson,
-    step: &LessonStep,
-    shown: &StepPresentation,
-    run: &Run,
-) -> Vec<LessonError> {
+fn validate_solutions(lesson: &Lesson, step: &LessonStep, run: &Run) -> Vec<LessonError> {
     let mut errors = Vec::new();
     let mut early = track_goals(step, run);
     early.follow(run, u64::MAX);
@@ -120,14 +88,14 @@ fn validate_solutions(
     }
 
     for (n, solution) in step.solutions.iter().enumerate() {
-        if !shown.plays && shown.is_intact(StepPart::Tools) {
+        if !step.plays && step.is_intact(StepPart::Tools) {
             validate_tools(step, solution, &mut errors);
         }
-        if !shown.is_intact(StepPart::Solution) {
+        if !step.is_intact(StepPart::Solution) {
             continue;
         }
-        let ScriptOutcome { goals, wrong, moves, is_done } = match play(step, shown, run, solution) {
-            Ok(outcome) if !shown.plays && shown.is_intact(StepPart::Task) => outcome,
+        let ScriptOutcome { goals, wrong, moves, is_done } = match play(step, run, solution) {
+            Ok(outcome) if !step.plays && step.is_intact(StepPart::Task) => outcome,
             other => {
                 errors.extend(other.err());
                 continue;
@@ -158,15 +126,15 @@ fn validate_solutions(
     errors
 }
 
-fn validate_wrong_ways(step: &LessonStep, shown: &StepPresentation, run: &Run) -> Vec<LessonError> {
-    if !shown.is_intact(StepPart::Task) {
+fn validate_wrong_ways(step: &LessonStep, run: &Run) -> Vec<LessonError> {
+    if !step.is_intact(StepPart::Task) {
         return Vec::new();
     }
 
     let mut errors = Vec::new();
     let mut hit = vec![false; step.wrong.len()];
     for way in &step.wrong_ways {
-        let ScriptOutcome { wrong, is_done, .. } = match play(step, shown, run, way) {
+        let ScriptOutcome { wrong, is_done, .. } = match play(step, run, way) {
             Ok(outcome) => outcome,
             Err(error) => {
                 errors.push(error);
@@ -218,18 +186,13 @@ struct ScriptOutcome {
     is_done: bool,
 }
 
-fn play(
-    step: &LessonStep,
-    shown: &StepPresentation,
-    run: &Run,
-    way: &LessonScript,
-) -> Result<ScriptOutcome, LessonError> {
-    let (mut run, mut attempt) = (run.clone(), TaskAttempt::new(run, step, shown));
+fn play(step: &LessonStep, run: &Run, way: &LessonScript) -> Result<ScriptOutcome, LessonError> {
+    let (mut run, mut attempt) = (run.clone(), TaskAttempt::new(run, step));
     way.perform(&mut run)?;
     attempt.follow(&run, u64::MAX);
 
     let (goals, wrong) = attempt.watch().reached().split_at(step.goals.len());
-    let is_met = attempt.solution().is_some() || !shown.kept.contains(&false);
+    let is_met = attempt.solution().is_some() || step.goals.iter().all(|goal| goal.is_kept);
     let is_done = is_met && goals.iter().all(|reached| *reached);
     Ok(ScriptOutcome {
         goals: goals.to_vec(),
@@ -239,25 +202,20 @@ fn play(
     })
 }
 
-fn validate_question(
-    lesson: &Lesson,
-    presentation: &LessonPresentation,
-    at: usize,
-    run: &Run,
-) -> Option<LessonError> {
+fn validate_question(lesson: &Lesson, at: usize, run: &Run) -> Option<LessonError> {
     let question = lesson.steps[at].question.as_ref()?;
     let (right, scene) = (question.right_choices(run), (run.world(), run.checker()));
     let is_undecided = |choice: &AnswerChoice| matches!(&choice.right, ChoiceCorrectnessRule::If(goal) if !goal.is_decided(&scene));
     if question.choices.iter().any(is_undecided)
-        || matches!(&presentation.steps[at].answer_kind, AnswerKind::Number(Some(it)) if !it.is_decided(&scene))
+        || matches!(&question.kind, AnswerKind::Number(Some(it)) if !it.is_decided(&scene))
     {
         return Some(LessonError { line: question.line, what: say!("lesson-fate-unknown") });
     }
 
-    let what = match (&presentation.steps[at].answer_kind, right.len()) {
+    let what = match (&question.kind, right.len()) {
         (AnswerKind::One, 1) | (AnswerKind::Several, 1..) => return None,
-        (AnswerKind::One, 2..) if presentation.steps[at].accepts_any => return None,
-        (AnswerKind::Number(_), _) if presentation.right(lesson, at, run).is_some() => return None,
+        (AnswerKind::One, 2..) if question.accepts_any => return None,
+        (AnswerKind::Number(_), _) if lesson.right(at, run).is_some() => return None,
         (AnswerKind::Number(_), _) => {
             say!("lesson-number-out-of-range", most = crate::learn::lesson::NUMBER_MAX)
         }
@@ -282,7 +240,7 @@ fn validate_rule(step: &LessonStep, run: &Run, from: u64) -> Option<LessonError>
 /// Checks that a solution uses only tools that the step offers.
 fn validate_tools(step: &LessonStep, solution: &LessonScript, errors: &mut Vec<LessonError>) {
     let Some(tools) = &step.tools else { return };
-    let of_buttons = Vec::from_iter(step.button_commands.iter().flat_map(tools_for_command));
+    let of_buttons = Vec::from_iter(step.button_commands().flat_map(|it| tools_for_command(&it)));
     let is_offered = |tool: &&str| of_buttons.contains(&tool) || tools.iter().any(|it| it == tool);
     for LessonCommand { line, text, command } in &solution.moves {
         let needed = tools_for_command(command);
@@ -297,20 +255,19 @@ fn validate_tools(step: &LessonStep, solution: &LessonScript, errors: &mut Vec<L
 /// Runs a lesson's experiments. A students' copy has nothing to compare them with.
 pub(crate) fn validate_experiments(
     lesson: &Lesson,
-    presentation: &LessonPresentation,
     cache: &mut ExperimentResultsCache,
     report: &mut dyn FnMut(u32),
 ) -> Vec<LessonError> {
-    if !presentation.is_assignment {
-        let steps = presentation.steps.iter().filter_map(|shown| shown.measure.as_ref());
+    if !lesson.is_assignment {
+        let steps = lesson.steps.iter().filter_map(|step| step.scene.measure.as_ref());
         cache
             .measure_if_slow(&Vec::from_iter(steps.flat_map(|step| step.list_checked_experiments())), report);
     }
 
     let mut errors = Vec::new();
-    for (step, shown) in lesson.steps.iter().zip(&presentation.steps) {
-        match &shown.measure {
-            Some(measure) if presentation.is_assignment => errors.extend(measure.experiment().err()),
+    for step in &lesson.steps {
+        match &step.scene.measure {
+            Some(measure) if lesson.is_assignment => errors.extend(measure.experiment().err()),
             Some(measure) => errors.extend(measure.validate(step, cache)),
             None => {}
         }

@@ -6,6 +6,7 @@ use crate::i18n::{LocalizedText, all, say};
 use crate::learn::lesson::{
     FewestMoves, InlineSpan, LabelledGoal, Lesson, LessonScript, LessonStartBlock, LessonStep, Paragraph,
 };
+use crate::learn::markdown::Block;
 use crate::raft::Rule;
 use crate::sim::Action;
 use crate::timeline::Recording;
@@ -59,26 +60,42 @@ pub fn experiment(
     let mut sections: Vec<&str> = rules.iter().map(|rule| rule.section()).collect();
     sections.dedup();
     let task = LessonStep {
-        prose,
+        line: 1,
+        blocks: prose.into_iter().map(Block::Paragraph).collect(),
         opening: Some(opening),
         missing: rules.to_vec(),
-        goals: goal.map(|goal| LabelledGoal { line: 1, text: text(sentence), goal }).into_iter().collect(),
+        goals: goal
+            .map(|goal| LabelledGoal { line: 1, text: text(sentence), goal, is_kept: true })
+            .into_iter()
+            .collect(),
         hints: [say!("lab-hint-section", count = rules.len(), sections = all(sections.iter().copied()))]
             .into_iter()
             .chain(rules.iter().map(|rule| say!("lab-hint-rule", off = rule.off())))
             .chain(description)
             .map(text)
             .collect(),
-        ..LessonStep::begin(1)
+        ..LessonStep::default()
     };
 
     let solved = rules.iter().map(|rule| say!("lab-solved", title = rule.title(), section = rule.section()));
     let end = LessonStep {
-        prose: solved.chain([say!("lab-repair", count = rules.len())]).map(text).collect(),
-        ..LessonStep::begin(1)
+        line: 1,
+        blocks: solved
+            .chain([say!("lab-repair", count = rules.len())])
+            .map(text)
+            .map(Block::Paragraph)
+            .collect(),
+        ..LessonStep::default()
     };
     let title = say!("lab-title", property = name).into();
-    Lesson { title, minutes: 5, source: sections.join(", "), par, steps: vec![task, end] }
+    Lesson {
+        title,
+        minutes: 5,
+        source: sections.join(", "),
+        par,
+        steps: vec![task, end],
+        ..Lesson::default()
+    }
 }
 
 /// The damage to aim for, as its key in the catalogue and a goal. Without these rules a cluster loses availability in ways that the

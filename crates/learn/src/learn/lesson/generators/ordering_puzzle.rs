@@ -11,6 +11,7 @@ use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use crate::kv::Op;
 use crate::learn::lesson::script::LessonScript;
 use crate::learn::lesson::{InlineSpan, Lesson, LessonStartBlock, LessonStep};
+use crate::learn::markdown::Block;
 use crate::raft::{Rule, Rules, ServerId, Timer};
 use crate::sim::{Action, Endpoint, EventKind, PacketContent, Setup, within};
 use crate::timeline::{Run, StartState};
@@ -138,13 +139,19 @@ fn lesson(state: String) -> Lesson {
     let script = LessonScript::stopping_time();
     let opening =
         LessonStartBlock { line: 1, setup: Setup::new(SERVERS, 1), start: StartState::State(state), script };
-    let step = LessonStep { prose: prose.into(), opening: Some(opening), ..LessonStep::begin(1) };
+    let step = LessonStep {
+        line: 1,
+        blocks: prose.map(Block::Paragraph).into(),
+        opening: Some(opening),
+        ..LessonStep::default()
+    };
     Lesson {
         title: say!("sort-title").into(),
         minutes: 3,
         source: String::new(),
         par: None,
         steps: vec![step],
+        ..Lesson::default()
     }
 }
 

@@ -72,7 +72,7 @@ impl Lesson {
             has_sites: self.has_sites(),
             missing: Rules::without(&step.missing),
             tools: tools.map(|tools| tools.concat()),
-            button_commands: steps.iter().flat_map(|step| step.button_commands.clone()).collect(),
+            button_commands: steps.iter().flat_map(|step| step.button_commands()).collect(),
         })
     }
 }

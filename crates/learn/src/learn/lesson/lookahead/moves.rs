@@ -14,8 +14,8 @@ const LISTED_TOOLS: [&str; 8] =
 impl Lookahead<'_> {
     pub(super) fn knows_all_moves(&self) -> bool {
         let is_listed = |tool: &String| LISTED_TOOLS.contains(&tool.as_str());
-        self.shown.tools.as_ref().is_some_and(|tools| tools.iter().all(is_listed))
-            && self.shown.controls.iter().all(|control| control.range.is_none())
+        self.step.tools.as_ref().is_some_and(|tools| tools.iter().all(is_listed))
+            && self.step.controls.iter().all(|control| control.range.is_none())
     }
 
     pub(super) fn offers(&self, action: &Action) -> bool {
@@ -24,7 +24,7 @@ impl Lookahead<'_> {
             Action::Send { empty: true, .. } => &["send-heartbeat"],
             _ => tools_for_action(action),
         };
-        self.shown.tools.as_ref().is_none_or(|tools| tools.iter().any(|tool| able.contains(&tool.as_str())))
+        self.step.tools.as_ref().is_none_or(|tools| tools.iter().any(|tool| able.contains(&tool.as_str())))
     }
 
     /// Returns the actions of each move that is possible now.
@@ -57,7 +57,7 @@ impl Lookahead<'_> {
         }
         actions.retain(|action| self.offers(action) && world.check(action).is_ok());
 
-        let buttons = self.shown.controls.iter().filter_map(|it| it.actions(run, it.first_value()).ok());
+        let buttons = self.step.controls.iter().filter_map(|it| it.actions(run, it.first_value()).ok());
         actions.into_iter().map(|action| vec![action]).chain(buttons).collect()
     }
 }

@@ -86,7 +86,9 @@ impl Lookahead<'_> {
             position.memories[n] = condition.remember(&scene, position.memories[n]);
             let holds = condition.holds(&scene, position.memories[n]);
             match position.ticks.get_mut(n) {
-                Some(tick) => *tick = holds || *tick && self.shown.kept.get(n) == Some(&true),
+                Some(tick) => {
+                    *tick = holds || *tick && self.step.goals.get(n).is_some_and(|goal| goal.is_kept)
+                }
                 None => position.is_wrong |= holds,
             }
         }

@@ -100,7 +100,7 @@ impl LessonParser<'_> {
             ("then", Some(question)) => question.then = Some(self.script(begin, &lines)),
             ("then", None) => self.report(begin, say!("lesson-event-without-question")),
             ("play", _) if self.format().has_presentation() => {
-                self.shown.plays = true;
+                step.plays = true;
                 step.solutions.push(self.script(begin, &lines));
             }
             ("solution", _) => step.solutions.push(self.script(begin, &lines)),
@@ -137,7 +137,7 @@ impl LessonParser<'_> {
             && LessonFormat::Three.read_command(written).as_ref() != Ok(&command)
         {
             let what = say!("lesson-earlier-write", key = key.as_str(), value = value.as_str());
-            self.presentation.warnings.push(LessonError { line, what });
+            self.lesson.warnings.push(LessonError { line, what });
         }
     }
 

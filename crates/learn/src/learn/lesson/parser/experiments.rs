@@ -55,7 +55,7 @@ impl LessonParser<'_> {
     }
 
     /// A step without commands or tools keeps the previous step's experiment.
-    pub(super) fn end_measured(&mut self, step: &LessonStep) {
+    pub(super) fn end_measured(&mut self, step: &mut LessonStep) {
         let mut own = std::mem::take(&mut self.measured);
         let lines = [&own.answers, &own.goals, &own.solutions, &own.wrong].into_iter().flatten();
         let first_use = lines.map(|(line, _)| *line).min();
@@ -65,16 +65,16 @@ impl LessonParser<'_> {
             || step.solutions.len() > own.solutions.len()
             || step.wrong_ways.len() > own.wrong.len()
             || !step.wrong.is_empty()
-            || self.shown.majorities.is_some()
-            || !self.shown.controls.is_empty()
-            || self.shown.tools.as_ref().is_none_or(|tools| !tools.is_empty());
+            || self.scene.majorities.is_some()
+            || !step.controls.is_empty()
+            || step.tools.as_ref().is_none_or(|tools| !tools.is_empty());
 
         if own.block.0 == 0 {
             if has_run && first_use.is_none() {
                 return;
             }
-            let mut steps = self.presentation.steps.iter();
-            let before = steps.rfind(|it| it.inserted_as.is_none()).and_then(|it| it.measure.as_ref());
+            let mut steps = self.lesson.steps.iter();
+            let before = steps.rfind(|it| it.inserted_as.is_none()).and_then(|it| it.scene.measure.as_ref());
             match (before, first_use) {
                 (Some(ExperimentLessonStep { block, .. }), _) => own.block = block.clone(),
                 (None, Some(line)) => return self.report(line, say!("measure-no-block")),
@@ -86,7 +86,7 @@ impl LessonParser<'_> {
             self.report(own.block.0.max(step.line), say!("measure-with-run"));
         }
         // An experiment's goals stay ticked once reached.
-        self.shown.kept.fill(true);
-        self.shown.measure = Some(ExperimentLessonStep { format: self.format(), ..own });
+        step.goals.iter_mut().for_each(|goal| goal.is_kept = true);
+        self.scene.measure = Some(ExperimentLessonStep { format: self.format(), ..own });
     }
 }

@@ -1,7 +1,7 @@
 //! Finds the lines that can be read, but have no effect.
 
+use super::super::LessonStep;
 use super::super::line_roles::StepPart;
-use super::super::{Lesson, LessonStep};
 use super::LessonParser;
 use crate::i18n::say;
 
@@ -61,14 +61,14 @@ impl LessonParser<'_> {
             }
         }
 
-        let lacks_goal = step.goals.is_empty() && self.shown.is_intact(StepPart::Task);
+        let lacks_goal = step.goals.is_empty() && self.is_intact(StepPart::Task);
         let mut latest_block = 0;
         for (word, line) in std::mem::take(&mut self.seen) {
             let word = word.as_str();
             let block = BLOCK_ORDER.iter().position(|block| *block == word);
             if lacks_goal && ABOUT_GOALS.contains(&word) {
                 self.add_finding(line, say!("lesson-needs-goal", word));
-            } else if self.shown.measure.is_some() && ["point", "focus"].contains(&word) {
+            } else if self.scene.measure.is_some() && ["point", "focus"].contains(&word) {
                 self.add_finding(line, say!("lesson-needs-cluster", word));
             } else if block.is_some_and(|block| block < latest_block) {
                 self.add_finding(line, say!("lesson-block-order", word, other = BLOCK_ORDER[latest_block]));
@@ -77,13 +77,13 @@ impl LessonParser<'_> {
         }
     }
 
-    pub(super) fn check_head(&mut self, head: &[(String, usize)], lesson: &Lesson) {
+    pub(super) fn check_head(&mut self, head: &[(String, usize)]) {
         if !self.errors.is_empty() || self.assignment.is_some() {
             return;
         }
 
-        let has_goal = lesson.steps.iter().any(|step| !step.goals.is_empty());
-        let has_rule = lesson.steps.iter().flat_map(|step| &step.question).any(|it| it.rule().is_some());
+        let has_goal = self.lesson.steps.iter().any(|step| !step.goals.is_empty());
+        let has_rule = self.lesson.steps.iter().flat_map(|step| &step.question).any(|it| it.rule().is_some());
         for (word, line) in head {
             match word.as_str() {
                 "par" if !has_goal => self.add_finding(*line, say!("lesson-needs-goal", word = "par")),

@@ -2,7 +2,7 @@
 
 use super::super::majorities_block::{MajoritiesBlock, parse_given, parse_pick};
 use super::super::markdown_line_parser::split_keyword;
-use super::super::{AnswerChoice, ChoiceCorrectnessRule, Lesson, LessonStep};
+use super::super::{AnswerChoice, ChoiceCorrectnessRule, LessonStep};
 use super::LessonParser;
 use crate::collections::by_key;
 use crate::i18n::{LocalizedText, say};
@@ -20,7 +20,7 @@ impl LessonParser<'_> {
             return self.report(begin, say!("lesson-needs-format", word = "majorities"));
         }
 
-        if self.shown.majorities.is_some() {
+        if self.scene.majorities.is_some() {
             return self.report(begin, say!("overlap-second-block"));
         }
 
@@ -28,7 +28,7 @@ impl LessonParser<'_> {
         let pick = self.parse_keyword(begin, &lines, "pick", parse_pick);
         let commands = lines.into_iter().filter(|(_, line)| split_keyword(line, &KEYWORDS).is_none());
         let cluster = self.parse_start_block(begin, commands.collect());
-        self.shown.majorities = given.zip(pick).map(|(given, pick)| MajoritiesBlock { cluster, given, pick });
+        self.scene.majorities = given.zip(pick).map(|(given, pick)| MajoritiesBlock { cluster, given, pick });
     }
 
     /// Parses the block's one line with this keyword. A missing or repeated line gets the error of an empty one.
@@ -55,16 +55,16 @@ impl LessonParser<'_> {
             || !step.solutions.is_empty()
             || step.question.as_ref().is_some_and(|question| question.then.is_some())
             || self.measured.block.0 > 0
-            || self.shown.tools.as_ref().is_none_or(|tools| !tools.is_empty())
-            || !self.shown.controls.is_empty()
-            || !self.shown.cells.is_empty()
-            || self.shown.focus.is_some();
-        if self.shown.majorities.is_some() && has_run {
+            || step.tools.as_ref().is_none_or(|tools| !tools.is_empty())
+            || !step.controls.is_empty()
+            || !self.scene.cells.is_empty()
+            || self.scene.focus.is_some();
+        if self.scene.majorities.is_some() && has_run {
             self.report(step.line, say!("overlap-with-run"));
         }
 
         // Conditions and numbers are about the run, not about the drawing's cluster.
-        if let Some(question) = step.question.as_ref().filter(|_| self.shown.majorities.is_some()) {
+        if let Some(question) = step.question.as_ref().filter(|_| self.scene.majorities.is_some()) {
             let is_stated = |choice: &AnswerChoice| matches!(choice.right, ChoiceCorrectnessRule::Stated(_));
             if question.choices.is_empty()
                 || !question.choices.iter().all(is_stated)
@@ -75,25 +75,23 @@ impl LessonParser<'_> {
         }
 
         let is_only_drawing =
-            self.shown.majorities.is_some() && step.question.is_none() && step.opening.is_none();
-        if self.shown.inserted_as.is_some() && !is_only_drawing && self.errors.is_empty() {
+            self.scene.majorities.is_some() && step.question.is_none() && step.opening.is_none();
+        if step.inserted_as.is_some() && !is_only_drawing && self.errors.is_empty() {
             self.report(step.line, say!("lesson-inserted-alone"));
         }
     }
 
     /// Moves inserted steps behind the others, so that every step keeps the number that links and progress use.
-    pub(super) fn number_steps(&mut self, lesson: &mut Lesson) {
-        let presentation = &mut self.presentation;
+    pub(super) fn number_steps(&mut self) {
+        let lesson = &mut self.lesson;
         let ends = [lesson.steps.first(), lesson.steps.last()].map(|step| step.map(|step| step.line));
-        let steps = lesson.steps.drain(..).zip(presentation.steps.drain(..));
-        (lesson.steps, presentation.steps) =
-            by_key(steps, |(_, shown)| shown.inserted_as).into_iter().unzip();
+        lesson.steps = by_key(lesson.steps.drain(..), |step| step.inserted_as);
 
         let mut errors = Vec::new();
-        for (number, (step, shown)) in (1..).zip(lesson.steps.iter().zip(&presentation.steps)) {
-            if shown.inserted_as.is_some() && ends.contains(&Some(step.line)) {
+        for (number, step) in (1..).zip(&lesson.steps) {
+            if step.inserted_as.is_some() && ends.contains(&Some(step.line)) {
                 errors.push((step.line, say!("lesson-inserted-alone")));
-            } else if shown.inserted_as.is_some_and(|own| own != number) {
+            } else if step.inserted_as.is_some_and(|own| own != number) {
                 errors.push((step.line, say!("lesson-inserted-number", number)));
             }
         }

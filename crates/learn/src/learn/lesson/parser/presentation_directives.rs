@@ -1,24 +1,11 @@
 //! Parses the header lines and directives that format 2 of lesson files adds.
 
-use super::super::display_settings::{LessonButtonOrSlider, StepPresentation};
 use super::super::format::LessonFormat;
 use super::super::markdown_line_parser::{HEAD_2, INSIDE_PARTS, LAYERS, VIEWS};
-use super::super::{InlineReferenceTarget, LessonStep};
+use super::super::{InlineReferenceTarget, LessonButtonOrSlider, LessonStep, StepScene};
 use super::LessonParser;
 use crate::i18n::say;
 use crate::raft::{Index, ServerSet, Term};
-
-/// Returns the initial presentation of a step. In format 1, it offers all tools.
-pub(super) fn initial_step_presentation(
-    format: LessonFormat,
-    layers: Option<Vec<&'static str>>,
-) -> StepPresentation {
-    StepPresentation {
-        layers,
-        tools: format.has_presentation().then(Vec::new),
-        ..StepPresentation::default()
-    }
-}
 
 /// Reads `2 of term 3 is x = 1`.
 fn read_value(item: &str) -> Option<(Index, Term, String)> {
@@ -29,22 +16,22 @@ fn read_value(item: &str) -> Option<(Index, Term, String)> {
 
 impl LessonParser<'_> {
     pub(super) fn head_of_format_2(&mut self, name: &str, value: &str) {
-        let presentation = &mut self.presentation;
+        let lesson = &mut self.lesson;
         match (name, value.to_lowercase().as_str()) {
-            ("format", number) if LessonFormat::parse(number) == Some(presentation.format) => {}
+            ("format", number) if LessonFormat::parse(number) == Some(lesson.format) => {}
             ("format", _) => self.report(self.line, say!("lesson-other-format", found = value)),
-            ("layout", "tour") => presentation.is_tour = true,
+            ("layout", "tour") => lesson.is_tour = true,
             ("layout", _) => self.report(self.line, say!("lesson-move-usage", usage = "layout: tour")),
-            ("extra", "rule") => presentation.asks_rule = true,
+            ("extra", "rule") => lesson.asks_rule = true,
             ("extra", _) => self.report(self.line, say!("lesson-move-usage", usage = "extra: rule")),
             _ => self.unknown("head", name, &HEAD_2),
         }
     }
 
-    pub(super) fn directive_of_format_2(&mut self, word: &str, rest: &str) {
+    pub(super) fn directive_of_format_2(&mut self, word: &str, rest: &str, step: &mut LessonStep) {
         let items = rest.split(',').map(str::trim).filter(|item| !item.is_empty());
         match word {
-            "show" if rest.eq_ignore_ascii_case("none") => self.shown.hides_picture = true,
+            "show" if rest.eq_ignore_ascii_case("none") => self.scene.hides_picture = true,
             "show" => self.show(items),
             "focus" => {
                 let server = |item| match InlineReferenceTarget::read(item) {
@@ -53,21 +40,21 @@ impl LessonParser<'_> {
                 };
                 let servers = items.map(server).collect::<Option<ServerSet>>().filter(|it| !it.is_empty());
                 let usage = || say!("lesson-move-usage", usage = "focus: S1, S3");
-                self.shown.focus = self.ok_or_report(servers.ok_or_else(usage));
+                self.scene.focus = self.ok_or_report(servers.ok_or_else(usage));
             }
             "inserted" if !self.format().has_inserted_steps() => {
                 self.report(self.line, say!("lesson-no-inserted"))
             }
             "inserted" => {
                 let usage = |_| say!("lesson-move-usage", usage = "inserted: 7");
-                self.shown.inserted_as = self.ok_or_report(rest.parse().map_err(usage));
+                step.inserted_as = self.ok_or_report(rest.parse().map_err(usage));
             }
             "point" => items.for_each(|item| match InlineReferenceTarget::read(item) {
-                Some(InlineReferenceTarget::Entry(server, index)) => self.shown.cells.push((server, index)),
+                Some(InlineReferenceTarget::Entry(server, index)) => self.scene.cells.push((server, index)),
                 _ => self.report(self.line, say!("lesson-move-usage", usage = "point: S1:2, S3:2")),
             }),
             "values" => items.for_each(|item| match read_value(item) {
-                Some(value) => self.shown.values.push(value),
+                Some(value) => self.scene.values.push(value),
                 None => {
                     self.report(self.line, say!("lesson-move-usage", usage = "values: 2 of term 3 is x = 1"))
                 }
@@ -78,13 +65,13 @@ impl LessonParser<'_> {
                 for command in control.iter().flat_map(|it| it.fill_commands(it.first_value())) {
                     self.compare_with_script(self.line, &command, &command);
                 }
-                self.shown.controls.extend(control);
+                step.controls.extend(control);
             }
         }
     }
 
     fn show<'a>(&mut self, names: impl Iterator<Item = &'a str>) {
-        self.shown.inside = None;
+        self.scene.inside = None;
         let layers: Vec<&str> = names.filter_map(|name| self.layer(name)).collect();
 
         let view_of = |name: &'static str| if INSIDE_PARTS.contains(&name) { "inside" } else { name };
@@ -94,7 +81,7 @@ impl LessonParser<'_> {
         {
             self.report(self.line, say!("lesson-two-views", one, other));
         }
-        self.shown.layers = Some(layers);
+        self.scene.layers = Some(layers);
     }
 
     fn layer(&mut self, name: &str) -> Option<&'static str> {
@@ -102,7 +89,7 @@ impl LessonParser<'_> {
             && view.eq_ignore_ascii_case("inside")
         {
             match InlineReferenceTarget::read(server.trim()) {
-                Some(InlineReferenceTarget::Server(id)) => self.shown.inside = Some(id),
+                Some(InlineReferenceTarget::Server(id)) => self.scene.inside = Some(id),
                 _ => {
                     self.report(self.line, say!("lesson-move-usage", usage = "show: inside S2, memory, disk"))
                 }
@@ -118,29 +105,24 @@ impl LessonParser<'_> {
         layer
     }
 
-    pub(super) fn end_presentation(&mut self, ended: &mut LessonStep) {
-        if self.shown.plays
-            && (ended.question.is_some() || !ended.goals.is_empty() || ended.solutions.len() > 1)
-        {
+    pub(super) fn end_scene(&mut self, ended: &mut LessonStep) {
+        if ended.plays && (ended.question.is_some() || !ended.goals.is_empty() || ended.solutions.len() > 1) {
             self.report(ended.line, say!("lesson-play-not-alone"));
         }
 
-        let has_drawing = self.shown.measure.is_some() || self.shown.majorities.is_some();
-        if self.shown.hides_picture && (!ended.goals.is_empty() || self.shown.plays || has_drawing) {
+        let has_drawing = self.scene.measure.is_some() || self.scene.majorities.is_some();
+        if self.scene.hides_picture && (!ended.goals.is_empty() || ended.plays || has_drawing) {
             self.report(ended.line, say!("lesson-needs-picture"));
         }
 
-        let next = StepPresentation {
-            inside: self.shown.inside,
-            ..initial_step_presentation(self.format(), self.shown.layers.clone())
+        let next = StepScene {
+            inside: self.scene.inside,
+            layers: self.scene.layers.clone(),
+            ..StepScene::default()
         };
-        let mut shown = std::mem::replace(&mut self.shown, next);
-        let presentation = &mut self.presentation;
-        if let Some(before) = presentation.steps.last().filter(|_| ended.opening.is_none()) {
-            shown.values.extend_from_slice(&before.values);
+        ended.scene = std::mem::replace(&mut self.scene, next);
+        if let Some(before) = self.lesson.steps.last().filter(|_| ended.opening.is_none()) {
+            ended.scene.values.extend_from_slice(&before.scene.values);
         }
-        ended.tools.clone_from(&shown.tools);
-        ended.button_commands = shown.controls.iter().flat_map(LessonButtonOrSlider::list_commands).collect();
-        presentation.steps.push(shown);
     }
 }

@@ -34,17 +34,21 @@ impl LessonParser<'_> {
             return self.report(self.line, say!("lesson-choice-without-question"));
         };
 
-        let (words, right) = self.split_choice(&line);
+        let (words, right) = self.split_choice(&line, question);
         self.redact(format!("- [ ] {}", words.trim()));
-        let links = self.presentation.links.len();
+        let links = self.lesson.links.len();
         question.choices.push(AnswerChoice { line: self.line, text: self.text(words), right, reply: None });
-        if self.presentation.links.len() > links {
+        if self.lesson.links.len() > links {
             self.add_finding(self.line, say!("lesson-link-in-answer"));
         }
     }
 
     /// Returns an answer's words, and what makes it right.
-    fn split_choice<'t>(&mut self, line: &'t str) -> (&'t str, ChoiceCorrectnessRule) {
+    fn split_choice<'t>(
+        &mut self,
+        line: &'t str,
+        question: &mut PredictionQuestion,
+    ) -> (&'t str, ChoiceCorrectnessRule) {
         let (line, mark) = checkbox_item(line).map_or((line, None), |(rest, mark)| (rest, Some(mark)));
         let stated = ChoiceCorrectnessRule::Stated(mark == Some(true));
         if let Some(words) = self.take_measured_answer(line, mark.is_some()) {
@@ -77,7 +81,7 @@ impl LessonParser<'_> {
             (goal, None) => (words, self.goal(goal).map_or(stated, ChoiceCorrectnessRule::If)),
             (goal, Some(_)) => match goal.parse::<Goal>() {
                 Ok(goal) => {
-                    self.shown.marked_conditions.push((self.line, goal));
+                    question.marked_conditions.push((self.line, goal));
                     (words, stated)
                 }
                 Err(why) => {
@@ -105,45 +109,47 @@ impl LessonParser<'_> {
     }
 
     /// `select:`, `number:`, `order:` or `points:`.
-    pub(super) fn about_answer(&mut self, word: &str, rest: &str, step: &LessonStep) {
-        match (word, &step.question) {
-            ("points", _) => self.parse_points(rest, step),
-            (_, None) => self.report(self.line, say!("lesson-kind-without-question", word)),
-            ("order", _) => {
+    pub(super) fn about_answer(&mut self, word: &str, rest: &str, step: &mut LessonStep) {
+        if word == "points" {
+            return self.parse_points(rest, step);
+        }
+        let Some(question) = &mut step.question else {
+            return self.report(self.line, say!("lesson-kind-without-question", word));
+        };
+        match word {
+            "order" => {
                 // A word that is no number counts as a choice that does not exist.
                 let read = |word: &str| word.trim().parse().map_or(usize::MAX, |n: usize| n.wrapping_sub(1));
-                self.shown.order = rest.split(',').map(read).collect();
+                question.order = rest.split(',').map(read).collect();
             }
-            ("select", _) if rest == "all" => self.shown.answer_kind = AnswerKind::Several,
-            ("select", _) if rest == "any" => {
-                self.shown.accepts_any = true;
+            "select" if rest == "all" => question.kind = AnswerKind::Several,
+            "select" if rest == "any" => {
+                question.accepts_any = true;
                 // Students are not to know that several choices are right.
                 self.set_role(self.line, LineRole::Secret);
             }
-            ("select", _) => self.report(self.line, say!("lesson-select-usage")),
-            _ if rest == "?" && self.assignment.is_some() => {
-                self.shown.answer_kind = AnswerKind::Number(None)
-            }
+            "select" => self.report(self.line, say!("lesson-select-usage")),
+            _ if rest == "?" && self.assignment.is_some() => question.kind = AnswerKind::Number(None),
             _ => {
                 let mut quantities =
                     self.ok_or_report(parse_quantities(rest)).unwrap_or_default().into_iter();
-                self.shown.answer_kind = AnswerKind::Number(quantities.next());
-                self.shown.other_numbers = quantities.collect();
+                question.kind = AnswerKind::Number(quantities.next());
+                question.other_numbers = quantities.collect();
                 self.redact("number: ?".into());
             }
         }
     }
 
     /// Parses `points:`, which applies to the question or the goals, whichever came last.
-    fn parse_points(&mut self, rest: &str, step: &LessonStep) {
+    fn parse_points(&mut self, rest: &str, step: &mut LessonStep) {
         let Some(points) = rest.parse().ok().filter(|points| *points <= POINTS_MAX) else {
             return self.report(self.line, say!("lesson-no-points", found = rest, most = POINTS_MAX));
         };
-        let earned = match (step.question.as_ref().map(|it| it.line), step.goals.last().map(|it| it.line)) {
-            _ if !self.shown.is_intact(StepPart::Task) => return,
+        let earned = match (&mut step.question, step.goals.last().map(|it| it.line)) {
+            _ if !self.is_intact(StepPart::Task) => return,
             (None, None) => return self.report(self.line, say!("lesson-points-for-nothing")),
-            (question, goal) if question > goal => &mut self.shown.question_points,
-            _ => &mut self.shown.goal_points,
+            (Some(question), goal) if Some(question.line) > goal => &mut question.points,
+            _ => &mut step.goal_points,
         };
         if earned.replace(points).is_some() {
             self.report_replaced("points");
@@ -158,7 +164,7 @@ impl LessonParser<'_> {
 
         let Some(question) = &mut step.question else { return };
         let (line, choices) = (question.line, question.choices.len());
-        match self.shown.answer_kind {
+        match question.kind {
             AnswerKind::Number(_) if choices > 0 => self.report(line, say!("lesson-number-with-choices")),
             AnswerKind::Several if choices > CHOICES_MAX => {
                 self.report(line, say!("lesson-too-many-choices", most = CHOICES_MAX));
@@ -169,10 +175,10 @@ impl LessonParser<'_> {
             _ => {}
         }
 
-        let order = &self.shown.order;
+        let order = &question.order;
         let has_each_once = order.len() == choices && (0..choices).all(|choice| order.contains(&choice));
         if order.is_empty() {
-            self.shown.order = (0..choices).collect();
+            question.order = (0..choices).collect();
         } else if !has_each_once {
             self.report(line, say!("lesson-wrong-order", choices));
         }
@@ -184,7 +190,7 @@ impl LessonParser<'_> {
         if claims.is_empty() {
             return;
         }
-        self.shown.asks_reachability = true;
+        question.asks_reachability = true;
         let Some(is_reachable) = self.start.shorthand().and_then(is_reachable) else {
             return match claims.iter().all(|claim| claim.mark.is_some()) {
                 true => self.add_finding(question.line, say!("lesson-reachability-unknown")),
@@ -199,7 +205,7 @@ impl LessonParser<'_> {
                 None => choice.right = ChoiceCorrectnessRule::Stated(holds),
                 Some(right) if right != holds => {
                     let what = say!("lesson-wrong-mark", right);
-                    self.shown.refuted_claims.push(LessonError { line: claim.line, what });
+                    question.refuted_claims.push(LessonError { line: claim.line, what });
                 }
                 Some(_) => {}
             }

@@ -1,6 +1,5 @@
 //! Collects a step's lines of text, and has them read as Markdown.
 
-use super::super::display_settings::LessonImage;
 use super::super::line_roles::LineRole;
 use super::super::markdown_line_parser::{
     DIRECTIVES, fence_name, is_horizontal_rule, list_item_text, numbered_item, parse_image, split_keyword,
@@ -83,7 +82,7 @@ impl LessonParser<'_> {
 
     fn add_text_line(&mut self, line: &str) {
         if line.contains([':', '：']) {
-            self.presentation.colon_lines.push((self.line, line.into()));
+            self.lesson.colon_lines.push((self.line, line.into()));
         }
 
         let is_item = |line: &str| list_item_text(line).or(numbered_item(line)).is_some();
@@ -101,7 +100,7 @@ impl LessonParser<'_> {
         self.check_place_of_text(begin, false);
         self.set_role(begin, LineRole::Text);
         let code: Vec<&str> = lines.iter().map(|(_, line)| *line).collect();
-        self.shown.blocks.push(Block::Paragraph(vec![InlineSpan::Code(code.join("\n") + "\n")]));
+        self.blocks.push(Block::Paragraph(vec![InlineSpan::Code(code.join("\n") + "\n")]));
     }
 
     /// All text of a step stands above its question and goals, wherever it was written.
@@ -116,7 +115,7 @@ impl LessonParser<'_> {
         } else if self.pending_text.is_empty()
             && self.seen.iter().any(|(word, _)| ["solution", "ending"].contains(&word.as_str()))
         {
-            self.presentation.warnings.push(LessonError { line, what: say!("lesson-text-below-solution") });
+            self.lesson.warnings.push(LessonError { line, what: say!("lesson-text-below-solution") });
         }
     }
 
@@ -139,7 +138,7 @@ impl LessonParser<'_> {
         {
             let line = self.next().and_then(|it| wrapping.continuation(it)).unwrap_or_default();
             if line.contains([':', '：']) && !line.contains("::") {
-                self.presentation.colon_lines.push((self.line, line.into()));
+                self.lesson.colon_lines.push((self.line, line.into()));
             }
             text += " ";
             text += line;
@@ -154,7 +153,7 @@ impl LessonParser<'_> {
         self.add_prose(prose);
         let has_mark =
             |words: &str| [" :: ", " [x] ", " [X] ", " [ ] ", "-[x]"].iter().any(|mark| words.contains(mark));
-        let is_reported = self.presentation.findings.last().is_some_and(|it| it.line == self.line);
+        let is_reported = self.lesson.findings.last().is_some_and(|it| it.line == self.line);
         if !is_reported
             && spans.iter().any(|span| matches!(span, InlineSpan::Plain(words) if has_mark(words)))
         {
@@ -178,25 +177,14 @@ impl LessonParser<'_> {
     }
 
     fn add_prose(&mut self, prose: Prose) {
-        self.shown.blocks.extend(prose.blocks);
-        self.presentation.links.extend(prose.links);
-        self.presentation.findings.extend(prose.warnings);
+        self.blocks.extend(prose.blocks);
+        self.lesson.links.extend(prose.links);
+        self.lesson.findings.extend(prose.warnings);
         self.errors.extend(prose.errors);
     }
 
-    /// Derives the step's paragraphs and pictures from its blocks.
-    pub(super) fn fill_prose(&mut self, step: &mut LessonStep) {
-        for (text, picture) in self.shown.blocks.iter().flat_map(Block::flatten) {
-            let paragraph = step.prose.len();
-            self.shown
-                .pictures
-                .extend(picture.map(|address| LessonImage { paragraph, address: address.into() }));
-            step.prose.push(text);
-        }
-    }
-
-    pub(super) fn check_title(&mut self, title: &str) {
-        let (spans, prose) = self.document.parse_inline(title, self.line);
+    pub(super) fn check_title(&mut self) {
+        let (spans, prose) = self.document.parse_inline(&self.lesson.title, self.line);
         let has_markup = spans.iter().any(|span| !matches!(span, InlineSpan::Plain(_)));
         if has_markup || !prose.links.is_empty() || !prose.warnings.is_empty() {
             self.add_finding(self.line, say!("lesson-title-markup"));

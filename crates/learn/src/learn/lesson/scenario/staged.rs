@@ -87,7 +87,7 @@ fn find_client(command: &Command, names: Resolver) -> Option<ClientId> {
         Command::Ask(ClientRequest { from: Some(server), .. }) => {
             names.one(*server).ok().map(ClientId::local_to)
         }
-        Command::Round(rounds::Round::Retry(client)) => Some(*client),
+        Command::Round(rounds::RoundCommand::Retry(client)) => Some(*client),
         _ => None,
     }
 }

@@ -160,7 +160,7 @@ impl Learner {
     pub fn take(&self, way: &[impl AsRef<str>]) {
         let way: Vec<&str> = way.iter().map(AsRef::as_ref).collect();
         let (lines, open) = (self.read_step(), self.lesson());
-        let buttons = Vec::from_iter(open.step_presentation().controls.iter().filter_map(|control| {
+        let buttons = Vec::from_iter(open.step().controls.iter().filter_map(|control| {
             let commands =
                 lines.iter().find_map(|it| it.strip_prefix(&format!("do: {} :: ", control.label)))?;
             Some((control, Vec::from_iter(commands.trim_end_matches("; play").split("; "))))
@@ -215,7 +215,7 @@ impl Learner {
                 let value =
                     range.trim_end_matches("ms").rsplit(|it: char| !it.is_ascii_digit()).next().unwrap();
                 let open = self.lesson();
-                let slider = open.step_presentation().controls.iter().find(|it| it.range.is_some()).unwrap();
+                let slider = open.step().controls.iter().find(|it| it.range.is_some()).unwrap();
                 lesson_step_controls::perform_control(&self.run(), slider, value.parse().unwrap());
             }
             ["wait", time] => self.play_for(match time.strip_suffix("ms") {

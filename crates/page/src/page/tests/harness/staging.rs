@@ -110,7 +110,7 @@ pub fn answer(tab: &Tab, number: usize) {
 pub fn use_control(tab: &Tab, label: &str) {
     tab.render().assert_says("[data-control]", label);
     let open = lesson(tab);
-    let control = open.step_presentation().controls.iter().find(|it| it.label == label).unwrap();
+    let control = open.step().controls.iter().find(|it| it.label == label).unwrap();
     for action in tab.run().with_run(|run| control.actions(run, 0)).unwrap() {
         commands::dispatch_action(&tab.run(), action);
     }

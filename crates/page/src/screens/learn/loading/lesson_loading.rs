@@ -18,8 +18,7 @@ use wavetank_base::i18n::say;
 use wavetank_learn::learn::custom_lesson_ids::{OWN, version_of};
 use wavetank_learn::learn::edits::{DECISIONS_FILE, Decisions};
 use wavetank_learn::learn::lesson::{
-    FewestMoves, GeneratedQuizQuestion, LessonError, ShownLesson, experiment, parse_presented, question,
-    sorting,
+    FewestMoves, GeneratedQuizQuestion, LessonError, ShownLesson, experiment, parse, question, sorting,
 };
 use wavetank_learn::learn::progress::CourseProgress;
 use wavetank_sim::timeline::link;
@@ -145,29 +144,25 @@ pub async fn load_text(page: &PageHandle, name: &str) -> Result<String, String> 
 async fn read(page: &PageHandle, name: &str) -> Result<LoadedLesson, String> {
     let first = |errors: Vec<LessonError>| errors.first().map(LessonError::to_string).unwrap_or_default();
     let text = load_text(page, name).await?;
-    let (lesson, presentation) =
-        parse_presented(&text).map_err(|errors| say!("learn-unreadable", why = first(errors)))?;
+    let lesson = parse(&text).map_err(|errors| say!("learn-unreadable", why = first(errors)))?;
 
     if name.starts_with(OWN) {
         // Release 53864b0 stored progress without a version. It is still valid, since the name is a digest of
         // the whole text.
         let is_old = lesson_progress_store::get(page).read().progress(name).is_some();
-        let versioned =
-            Some(if is_old { name.into() } else { format!("{name}@{}", version_of(&lesson, &presentation)) });
+        let versioned = Some(if is_old { name.into() } else { format!("{name}@{}", version_of(&lesson)) });
         let shown = Some(Rc::new(ShownLesson::of(&text)));
-        return Ok(LoadedLesson { presentation, versioned_name: versioned, shown, ..lesson.into() });
+        return Ok(LoadedLesson { versioned_name: versioned, shown, ..lesson.into() });
     }
 
     // Without the index, the lesson only lacks its number.
     let rows = course_index::rows(page).await.unwrap_or_default();
-    let (versioned, place) =
-        (Some(presentation.progress_name(name)), Some(course_index::position_of(&rows, name)));
+    let (versioned, place) = (Some(lesson.progress_name(name)), Some(course_index::position_of(&rows, name)));
     let row = rows.iter().find(|row| row.lesson == name);
-    let is_returned = row.is_some_and(|row| row.returned) && !presentation.is_assignment;
+    let is_returned = row.is_some_and(|row| row.returned) && !lesson.is_assignment;
     let shown = if is_address(name) { Some(Rc::new(read_shown(&text, row).await?)) } else { None };
     let decisions = Decisions::parse(DECISIONS_FILE, row.map_or("", |row| &row.decisions))?;
     Ok(LoadedLesson {
-        presentation,
         versioned_name: versioned,
         shown,
         decisions: Rc::new(decisions),

@@ -104,7 +104,7 @@ pub fn remove_attempts(page: &PageHandle) {
 pub fn offer_tools(run_store: &RunStore, open: &OpenLessonState) {
     // A generated question is about the displayed state, so the learner may not change it.
     let may_act = open.is_learners_turn() && !open.is_quiz();
-    let mut acts = if may_act { open.step_presentation().tools.clone() } else { Some(Vec::new()) };
+    let mut acts = if may_act { open.step().tools.clone() } else { Some(Vec::new()) };
     if let Some(acts) = acts.as_mut().filter(|acts| acts.iter().any(|act| act == "partition")) {
         acts.extend(["cut-off", "reconnect"].map(String::from));
     }
@@ -112,7 +112,7 @@ pub fn offer_tools(run_store: &RunStore, open: &OpenLessonState) {
     set_offers_views(run_store, open.offers_views());
     set_updates_links(run_store, open.lesson.has_sites());
 
-    let controls = &open.step_presentation().controls;
+    let controls = &open.step().controls;
     run_store
         .violation_stops()
         .set_plays_to_goals(!open.step().goals.is_empty() && controls.iter().any(|it| it.plays));
@@ -162,7 +162,7 @@ pub fn check_new_events(page: &PageHandle) {
     let Some(open) = lesson_progress_store::lesson(page).filter(|open| {
         open.pending_question().is_none()
             && !open.step().goals.is_empty()
-            && open.step_presentation().measure.is_none()
+            && open.step().scene.measure.is_none()
             && open.step_state.solved_run.is_none()
             && !open.step_state.is_outdated
     }) else {
@@ -196,16 +196,16 @@ fn update(
     GoalAttemptTracker { attempt, moves, .. }: &GoalAttemptTracker,
 ) {
     let run_store = &page.run_store();
-    let (before, watch, kept) = (&open.step_state.status, attempt.watch(), &open.step_presentation().kept);
+    let (before, watch, goals) = (&open.step_state.status, attempt.watch(), &open.step().goals);
     let counts = !open.step_state.shows_solution && !before.is_disqualified;
     let solution = attempt.solution().filter(|_| counts);
-    let is_new = |goal: &usize| match kept[*goal] {
+    let is_new = |goal: &usize| match goals[*goal].is_kept {
         true => counts && watch.reached()[*goal] && !open.is_reached(*goal),
         false => solution.is_some() && !before.is_met,
     };
-    let new: Vec<usize> = (0..kept.len()).filter(is_new).collect();
+    let new: Vec<usize> = (0..goals.len()).filter(is_new).collect();
     let run = (!new.is_empty()).then(|| match solution {
-        Some(solution) if new.iter().all(|goal| !kept[*goal]) => solution.clone(),
+        Some(solution) if new.iter().all(|goal| !goals[*goal].is_kept) => solution.clone(),
         _ => run_store.recording(),
     });
 
@@ -214,8 +214,8 @@ fn update(
     };
     let is_disqualified = before.is_disqualified || run.as_ref().is_some_and(is_foul);
     let status = GoalAttemptStatus {
-        holds: watch.holds()[..kept.len()].to_vec(),
-        has_reached_goals: !watch.reached()[..kept.len()].contains(&false),
+        holds: watch.holds()[..goals.len()].to_vec(),
+        has_reached_goals: !watch.reached()[..goals.len()].contains(&false),
         is_met: solution.is_some() && !is_disqualified,
         is_disqualified,
         stuck: source::stuck(run_store, attempt, open).filter(|_| counts),
@@ -245,14 +245,15 @@ fn update(
         offer_tools(run_store, open);
     });
 
-    if let Some(run) = run.filter(|_| !is_disqualified && open.presentation.is_format_2) {
+    if let Some(run) = run.filter(|_| !is_disqualified && open.lesson.sets_up_screen) {
         run_store.pause();
         // One frame may have gone past the moment of success.
-        if watch.holds().iter().zip(kept).any(|(holds, kept)| !holds && !kept) && solution.is_some() {
+        if watch.holds().iter().zip(goals).any(|(holds, goal)| !holds && !goal.is_kept) && solution.is_some()
+        {
             show(run_store, &run);
         }
         lesson_progress_store::update_lesson(page, |open| {
-            if open.is_solved() && open.step_presentation().ending.is_some() {
+            if open.is_solved() && open.step().ending.is_some() {
                 open.step_state.solved_run = Some(Rc::new(run_store.recording()));
                 offer_tools(run_store, open);
             }

@@ -31,7 +31,7 @@ pub fn submit_answer(page: &PageHandle, chosen: Option<usize>) {
     let Some(open) = lesson_progress_store::lesson(page) else { return };
     let Some(question) = open.pending_question().filter(|_| !open.is_waiting()) else { return };
     // An answer that isn't stored would let a student see what follows from it, and then give another.
-    if open.presentation.is_assignment && lesson_progress_store::is_presented(page) {
+    if open.lesson.is_assignment && lesson_progress_store::is_presented(page) {
         return page.warn(say!("assignment-presented"));
     }
     if open.assignment().is_some_and(|assignment| assignment.is_final(open.progress.step)) {
@@ -140,7 +140,7 @@ fn start_solution(page: &PageHandle, is_demonstration: bool) {
             run_store.open_as_walkthrough(experiment.recording.clone(), title.to_string(), Vec::new(), 0),
         ),
         // The plot moves its slider itself.
-        (None, Some(_)) if open.step_presentation().measure.is_some() => run_store.end_walkthrough(),
+        (None, Some(_)) if open.step().scene.measure.is_some() => run_store.end_walkthrough(),
         (None, Some(solution)) => show(run_store, source::solution(&open, solution), &title),
         (None, None) => return,
     }

@@ -34,7 +34,7 @@ pub fn open_loaded(page: &PageHandle, found: Option<LoadedLesson>) {
     open.earlier = store.read().earlier_work(&work);
     if open.is_returned {
         let hand_in = store.read().saved().hand_in_state(open.name());
-        let graded = ReturnedWork::grade(&open.lesson, &open.presentation, work, hand_in);
+        let graded = ReturnedWork::grade(&open.lesson, work, hand_in);
         let report = |error| scripted_run_playback::report_lesson_error(&page.run_store(), &error);
         open.returned = graded.map_err(report).ok().map(Rc::new);
         open.progress.step = open.lesson.reading_order().pop().unwrap_or(0);
@@ -101,8 +101,8 @@ pub fn next(page: &PageHandle) {
     let Some(before) = lesson(page) else { return };
     let run_store = &page.run_store();
     // While the predicted event plays, *Next* only skips to its end, so that the explanation is always shown.
-    let shown = before.step_presentation();
-    let has_run = shown.measure.is_none() && shown.majorities.is_none();
+    let scene = &before.step().scene;
+    let has_run = scene.measure.is_none() && scene.majorities.is_none();
     if has_run
         && before.step_state.answer.is_some()
         && source::is_playing_clip(run_store)
@@ -135,9 +135,8 @@ pub fn next(page: &PageHandle) {
     let goes_on = is_own && !source::is_as_shown(run_store, &open) && open.task().is_some_and(is_fair);
     // A laboratory lesson ends with the violating run, whether it is the learner's or the solution.
     let keeps_run = (goes_on || open.experiment.is_some()) && open.step().opening.is_none();
-    let clip =
-        (keeps_run && open.step_presentation().plays).then(|| source::play_on(run_store, &open)).flatten();
-    if keeps_run && (clip.is_some() || !open.step_presentation().plays) {
+    let clip = (keeps_run && open.step().plays).then(|| source::play_on(run_store, &open)).flatten();
+    if keeps_run && (clip.is_some() || !open.step().plays) {
         run_store.end_walkthrough();
         run_store.pause();
         begin_attempt(page, source::start_from_current_run(run_store, &open));
@@ -179,7 +178,7 @@ pub fn back(page: &PageHandle) {
 pub fn move_as_presenter(page: &PageHandle, forward: bool) -> bool {
     let Some(open) = lesson(page) else { return false };
     // An assignment has to store what its steps reveal, whoever opens them.
-    lesson_progress_store::get(page).update(|store| store.is_presenting = !open.presentation.is_assignment);
+    lesson_progress_store::get(page).update(|store| store.is_presenting = !open.lesson.is_assignment);
     let has_moved = present_neighbour(page, &open, forward);
     lesson_progress_store::get(page).update(|store| store.is_presenting = false);
     has_moved
@@ -259,7 +258,7 @@ pub fn restart(page: &PageHandle) {
         Ok((recording, handover)) => {
             report_error(&page.run_store(), page.run_store().load(&recording));
             begin_attempt(page, handover);
-            if open.step_presentation().plays {
+            if open.step().plays {
                 scripted_run_playback::play_step(&page.run_store(), &open);
             }
         }

@@ -3,14 +3,13 @@
 //! **No answer is given or changed after the lesson has revealed it.** A step that would reveal an open
 //! question waits for its answer, and then makes that answer final.
 
-use wavetank_learn::learn::lesson::{Lesson, LessonPresentation};
+use wavetank_learn::learn::lesson::Lesson;
 use wavetank_learn::learn::progress::{LessonProgress, RecordedAnswer};
 
 /// A student's progress in the students' copy of a lesson. Steps count from 0, and name their questions.
 #[derive(Clone, Copy)]
 pub struct AssignmentProgress<'a> {
     pub lesson: &'a Lesson,
-    pub presentation: &'a LessonPresentation,
     pub progress: &'a LessonProgress,
     /// The steps that have revealed an answer by opening.
     pub seen_steps: &'a [usize],
@@ -84,13 +83,13 @@ impl AssignmentProgress<'_> {
     /// what a question is about, so this goes by where it stands. `is_answered` is about the step's own question.
     fn reveals(self, step: usize, is_answered: bool, question: usize) -> bool {
         let steps = &self.lesson.steps;
-        let has_plot = |at: usize| self.presentation.steps[at].measure.is_some();
+        let has_plot = |at: usize| self.lesson.steps[at].scene.measure.is_some();
         let has_start = |at: usize| steps[at].opening.is_some();
         let has_then = |at: usize| steps[at].question.as_ref().is_some_and(|asked| asked.then.is_some());
-        let plays = |at: usize| self.presentation.steps[at].plays;
+        let plays = |at: usize| self.lesson.steps[at].plays;
 
         // An inserted step shows only a cluster of its own.
-        if steps[question].question.is_none() || self.presentation.steps[step].inserted_as.is_some() {
+        if steps[question].question.is_none() || self.lesson.steps[step].inserted_as.is_some() {
             return false;
         }
         if step == question {

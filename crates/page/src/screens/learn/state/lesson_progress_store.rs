@@ -135,7 +135,7 @@ impl LessonProgressStore {
         let Some(shown) = &loaded.shown else { return self.progress(name).map(CarriedWork::from) };
         let handed_in = if loaded.is_returned { self.combined.handed_in(unversioned(name)) } else { None };
         let saved = handed_in.as_ref().unwrap_or(&self.combined);
-        saved.carry(name, &[&loaded.presentation.students_version], shown, &loaded.decisions)
+        saved.carry(name, &[&loaded.lesson.students_version], shown, &loaded.decisions)
     }
 
     /// Returns what an open lesson has to know of the work on its earlier texts.
@@ -209,7 +209,7 @@ impl LessonProgressStore {
     fn rebuild(&mut self) {
         self.combined = combine(self.shared.get(), self.course.get());
 
-        let Some(mut open) = self.lesson.take_if(|open| open.presentation.is_assignment) else { return };
+        let Some(mut open) = self.lesson.take_if(|open| open.lesson.is_assignment) else { return };
         if let Some(work) = self.work(&open.progress.lesson, &open) {
             let earlier = self.earlier_work(&work);
             open.adopt(work.progress, self.seen_steps(&open.progress.lesson), earlier);

@@ -12,9 +12,8 @@ use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_learn::learn::custom_lesson_ids::OWN;
 use wavetank_learn::learn::edits::{Decisions, ItemEdit};
 use wavetank_learn::learn::lesson::{
-    AnswerKind, LearnerStuckReason, Lesson, LessonPresentation, LessonStep, LessonTask, NUMBER_MAX,
-    OrderingPuzzle, Paragraph, PredictionQuestion, QuizEvidenceRun, ShownLesson, StepPresentation,
-    TaskAttempt, unversioned,
+    AnswerKind, LabelledGoal, LearnerStuckReason, Lesson, LessonStep, LessonTask, NUMBER_MAX, OrderingPuzzle,
+    Paragraph, PredictionQuestion, QuizEvidenceRun, ShownLesson, TaskAttempt, unversioned,
 };
 use wavetank_learn::learn::progress::{LessonProgress, RecordedAnswer};
 use wavetank_raft::Rule;
@@ -44,7 +43,6 @@ pub fn is_generated(name: &str) -> bool {
 /// A parsed or generated lesson, with everything needed to show it.
 pub struct LoadedLesson {
     pub lesson: Lesson,
-    pub presentation: LessonPresentation,
     /// The name under which progress is stored, if that differs from the name in the address.
     pub versioned_name: Option<String>,
     /// What is stored with the work on a teacher's lesson, so that it outlasts edits.
@@ -64,10 +62,8 @@ pub struct LoadedLesson {
 
 impl From<Lesson> for LoadedLesson {
     fn from(lesson: Lesson) -> LoadedLesson {
-        let presentation = LessonPresentation::plain(&lesson);
         LoadedLesson {
             lesson,
-            presentation,
             versioned_name: None,
             shown: None,
             decisions: Rc::default(),
@@ -325,9 +321,8 @@ impl OpenLessonState {
     /// `None` unless the lesson is a students' copy.
     #[must_use]
     pub fn assignment(&self) -> Option<AssignmentProgress<'_>> {
-        self.presentation.is_assignment.then_some(AssignmentProgress {
+        self.lesson.is_assignment.then_some(AssignmentProgress {
             lesson: &self.lesson,
-            presentation: &self.presentation,
             progress: &self.progress,
             seen_steps: &self.seen_steps,
             revealed: &self.earlier.revealed,
@@ -362,7 +357,7 @@ impl OpenLessonState {
     /// Stores an answer, unless an earlier one counts.
     pub fn record_answer(&mut self, answer: RecordedAnswer) {
         let step = self.progress.step;
-        if self.presentation.is_assignment {
+        if self.lesson.is_assignment {
             self.progress.answers.retain(|(at, _)| *at != step);
         }
         if self.saved_answer().is_none() {
@@ -375,7 +370,7 @@ impl OpenLessonState {
     /// Asks the question again, starting from the stored answer. That counts until another is given.
     pub fn unlock_answer(&mut self) {
         let Some(chosen) = self.step_state.answer.take().and_then(|answer| answer.chosen) else { return };
-        match self.step_presentation().answer_kind {
+        match self.step().answer_kind() {
             AnswerKind::Several => self.draft_mut().selected = chosen,
             AnswerKind::Number(_) => self.draft_mut().typed = chosen.to_string(),
             _ => {}
@@ -394,7 +389,7 @@ impl OpenLessonState {
     /// Whether a presenter can reveal the answer. In an assignment, a student could give it afterwards.
     #[must_use]
     pub fn can_reveal(&self) -> bool {
-        self.pending_question().is_some() && !self.presentation.is_assignment
+        self.pending_question().is_some() && !self.lesson.is_assignment
     }
 
     /// Whether a presenter's next press shows the step's solution. An assignment keeps its own.
@@ -402,19 +397,19 @@ impl OpenLessonState {
     pub fn can_demonstrate(&self) -> bool {
         let has_solution = !self.step().solutions.is_empty() || self.experiment.is_some();
         let is_open = !self.step().goals.is_empty() && !self.is_solved() && !self.step_state.shows_solution;
-        has_solution && is_open && self.pending_question().is_none() && !self.presentation.is_assignment
+        has_solution && is_open && self.pending_question().is_none() && !self.lesson.is_assignment
     }
 
     /// Whether the step's picture has a caption.
     #[must_use]
     pub fn has_captions(&self) -> bool {
-        self.step_presentation().layers.as_ref().is_none_or(|layers| layers.contains(&"captions"))
+        self.step().scene.layers.as_ref().is_none_or(|layers| layers.contains(&"captions"))
     }
 
     /// Whether an assignment's question has something entered that is yet to be saved.
     #[must_use]
     pub fn has_unsaved_answer(&self) -> bool {
-        self.presentation.is_assignment && self.pending_question().is_some() && self.draft().parse().is_some()
+        self.lesson.is_assignment && self.pending_question().is_some() && self.draft().parse().is_some()
     }
 
     /// The task of the open step, unless one of the lesson's commands fails.
@@ -427,11 +422,6 @@ impl OpenLessonState {
     #[must_use]
     pub fn step(&self) -> &LessonStep {
         &self.lesson.steps[self.progress.step]
-    }
-
-    #[must_use]
-    pub fn step_presentation(&self) -> &StepPresentation {
-        &self.presentation.steps[self.progress.step]
     }
 
     /// Returns the step that is `distance` steps after the open one, or before it.
@@ -460,7 +450,7 @@ impl OpenLessonState {
     /// Whether a goal has its tick.
     #[must_use]
     pub fn is_ticked(&self, goal: usize) -> bool {
-        if self.step_presentation().kept[goal] {
+        if self.step().goals[goal].is_kept {
             self.is_reached(goal)
         } else {
             self.step_state.status.holds.get(goal) == Some(&true)
@@ -470,10 +460,10 @@ impl OpenLessonState {
     /// Whether this attempt has reached the step's goals.
     #[must_use]
     pub fn is_solved(&self) -> bool {
-        let is_met = |(goal, kept): (usize, &bool)| {
-            if *kept { self.is_reached(goal) } else { self.step_state.status.is_met }
+        let is_met = |(at, goal): (usize, &LabelledGoal)| {
+            if goal.is_kept { self.is_reached(at) } else { self.step_state.status.is_met }
         };
-        self.step_presentation().kept.iter().enumerate().all(is_met)
+        self.step().goals.iter().enumerate().all(is_met)
     }
 
     /// Whether everything that the step asks for is done, now or earlier.
@@ -485,22 +475,23 @@ impl OpenLessonState {
     /// Returns the task's ending, once the learner or the shown solution has got there.
     #[must_use]
     pub fn ending(&self) -> Option<&Paragraph> {
-        let shown = self.step_presentation();
-        let has_arrived = shown.measure.is_some() || self.step_state.status.has_reached_goals;
+        let step = self.step();
+        let has_arrived = step.scene.measure.is_some() || self.step_state.status.has_reached_goals;
         let is_over = self.is_solved() || self.step_state.shows_solution && has_arrived;
-        shown.ending.as_ref().filter(|_| is_over)
+        step.ending.as_ref().filter(|_| is_over)
     }
 
     /// Whether the tools stay after the task's ending. The tour has only one way.
     #[must_use]
     pub fn can_play_on(&self) -> bool {
-        self.step_state.solved_run.is_some() && !self.presentation.is_tour
+        self.step_state.solved_run.is_some() && !self.lesson.is_tour
     }
 
     /// Returns the question's choices in the order in which they are shown.
     #[must_use]
     pub fn choice_order(&self) -> Vec<usize> {
-        let mut order = self.step_presentation().order.clone();
+        let mut order =
+            self.step().question.as_ref().map(|question| question.order.clone()).unwrap_or_default();
         if let Some(Seed(seed)) = self.shuffle {
             let mut draws = seed as usize + self.progress.step;
             for last in 1..order.len() {
@@ -519,7 +510,7 @@ impl OpenLessonState {
         }
         // `kept:` goals may be from an earlier attempt, so they alone do not end the turn.
         let is_over = self.is_solved() && (self.step_state.status.is_met || self.step().goals.is_empty());
-        !self.presentation.is_format_2
+        !self.lesson.sets_up_screen
             || self.can_play_on()
             || self.pending_question().is_none() && !is_over && !self.step_state.shows_solution
     }
@@ -564,9 +555,8 @@ impl OpenLessonState {
 
     /// Whether the learner may choose another view. It could give an answer away, or use words that are yet to be taught.
     pub fn offers_views(&self) -> bool {
-        let shows_terms =
-            self.step_presentation().layers.as_ref().is_none_or(|layers| layers.contains(&"terms"));
-        shows_terms && !(self.presentation.is_assignment || self.presentation.is_tour || self.is_quiz())
+        let shows_terms = self.step().scene.layers.as_ref().is_none_or(|layers| layers.contains(&"terms"));
+        shows_terms && !(self.lesson.is_assignment || self.lesson.is_tour || self.is_quiz())
     }
 
     /// Whether the lesson is a teacher's file rather than built in.
@@ -577,7 +567,7 @@ impl OpenLessonState {
 
     #[must_use]
     pub fn is_built_in_tour(&self) -> bool {
-        self.presentation.is_tour && !self.is_teachers()
+        self.lesson.is_tour && !self.is_teachers()
     }
 
     /// Whether a solution can be shown. It comes after the written hints.

@@ -35,7 +35,7 @@ impl ProgressChange {
         let given = after.answers.iter().filter(|answer| {
             !before.answers.contains(answer) || is_edited(old, answer.0) && !is_edited(new, answer.0)
         });
-        let answered = given.map(|(step, _)| *step).filter(|_| new.presentation.is_assignment).collect();
+        let answered = given.map(|(step, _)| *step).filter(|_| new.lesson.is_assignment).collect();
 
         // Work on other texts stays where it is, with the words that the learner saw.
         let own = combined

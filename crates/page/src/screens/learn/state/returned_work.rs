@@ -4,7 +4,7 @@ use super::given_answer::ChosenAndCorrectAnswer;
 use wavetank_learn::learn::edits::{CarriedWork, ItemChange};
 use wavetank_learn::learn::grade::{AssignmentGrader, TaskGradingOutcome};
 use wavetank_learn::learn::hand_in::HandInState;
-use wavetank_learn::learn::lesson::{Lesson, LessonError, LessonPresentation};
+use wavetank_learn::learn::lesson::{Lesson, LessonError};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum ItemResult {
@@ -38,11 +38,10 @@ pub struct ReturnedWork {
 impl ReturnedWork {
     pub fn grade(
         lesson: &Lesson,
-        presentation: &LessonPresentation,
         mut work: CarriedWork,
         hand_in: HandInState,
     ) -> Result<ReturnedWork, LessonError> {
-        let grader = AssignmentGrader::presented(lesson.clone(), presentation.clone())?;
+        let grader = AssignmentGrader::new(lesson.clone())?;
         let grade = grader.grade_carried(&mut work);
         let questions = grader.questions.iter().zip(&grade.answers);
         let answers = questions.clone().filter_map(|((step, _), chosen)| {

@@ -49,7 +49,7 @@ fn describe_distance(
     find: &dyn Fn(Lookahead) -> Option<u32>,
 ) -> Option<LocalizedText> {
     let tracker = open.tracker.borrow();
-    let ahead = tracker.as_ref()?.attempt.look_ahead(open.step_presentation(), &|goal| open.is_reached(goal));
+    let ahead = tracker.as_ref()?.attempt.look_ahead(open.step(), &|goal| open.is_reached(goal));
     find(ahead).map(|count| say!("learn-distance", count))
 }
 

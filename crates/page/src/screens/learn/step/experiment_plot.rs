@@ -27,7 +27,7 @@ pub fn LessonPlot() -> Html {
     let page = use_page();
     let open = use_store(lesson_progress_store::get(&page)).read().lesson.clone();
     let visit = open.as_ref().map(|open| open.step_state.clone()).unwrap_or_default();
-    let measure = open.as_ref().and_then(|open| open.step_presentation().measure.clone());
+    let measure = open.as_ref().and_then(|open| open.step().scene.measure.clone());
     let slider_at = open.as_ref().and_then(find_slider_position);
     let experiment = use_memo((measure, slider_at), |(measure, slider_at)| {
         let begun = measure.as_ref()?.experiment();
@@ -125,8 +125,7 @@ fn return_to_plot(page: &PageHandle) {
 /// Stores the slider's position if it reaches the goals. Grading repeats the experiment with it.
 fn tick_goals(page: &PageHandle, results: &ExperimentResults) {
     let counts = |open: &OpenLessonState| {
-        let is_reached =
-            open.step_presentation().measure.as_ref().is_some_and(|it| it.is_reached_by(results));
+        let is_reached = open.step().scene.measure.as_ref().is_some_and(|it| it.is_reached_by(results));
         is_reached && !open.step_state.shows_solution && !open.is_solved()
     };
     let Some(open) = lesson_progress_store::lesson(page).filter(counts) else { return };

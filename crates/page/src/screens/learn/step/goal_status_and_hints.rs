@@ -35,7 +35,7 @@ pub fn draw_status(page: &PageHandle, open: &OpenLessonState) -> Html {
         _ => None,
     };
 
-    let points = say!("assignment-points", points = open.step_presentation().goal_points.unwrap_or(1));
+    let points = say!("assignment-points", points = open.step().goal_points.unwrap_or(1));
     html! {
         <div class="lesson-state" role="status" data-solved={solved.to_string()}>
             if let Some(trouble) = trouble {
@@ -45,7 +45,7 @@ pub fn draw_status(page: &PageHandle, open: &OpenLessonState) -> Html {
                 </div>
             }
             <ul class="plain goals" aria-label={say!("learn-goals").to_string()}>{ for open.step().goals.iter().enumerate().map(goal) }</ul>
-            if open.presentation.is_assignment { <p class="par worth">{ say!("assignment-task-points", points).into_html() }</p> }
+            if open.lesson.is_assignment { <p class="par worth">{ say!("assignment-task-points", points).into_html() }</p> }
             if let Some(setting) = describe_solved_setting(open) { <p class="par">{ say!("measure-goal-met", setting).into_html() }</p> }
             if let Some(par) = open.lesson.par {
                 if solved { { draw_score(par, status.moves) } } else { <p class="par">{ say!("learn-moves", moves = status.moves, par = par.gestures).into_html() }</p> }

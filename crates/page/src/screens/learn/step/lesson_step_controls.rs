@@ -48,12 +48,12 @@ pub struct LessonToolboxProps {
 /// The tools of the open step.
 #[component]
 pub fn LessonToolbox(LessonToolboxProps { open, has_controls }: &LessonToolboxProps) -> Html {
-    let (run_store, page, shown) = (use_run_store(), use_page(), open.step_presentation());
+    let (run_store, page, step) = (use_run_store(), use_page(), open.step());
     let (manual, playing) = *use_view(|run_store| (run_store.is_manual(), run_store.is_playing()));
     let has_messages = *use_view(source::has_messages);
     let names: Vec<&str> =
-        shown.tools.as_ref().map_or(DEFAULT_TOOLS.into(), |tools| tools.iter().map(String::as_str).collect());
-    let delivers = manual && shown.tools.as_ref().is_none_or(|_| names.contains(&"deliver"));
+        step.tools.as_ref().map_or(DEFAULT_TOOLS.into(), |tools| tools.iter().map(String::as_str).collect());
+    let delivers = manual && step.tools.as_ref().is_none_or(|_| names.contains(&"deliver"));
     let act_of = |name: &str| commands::find_by_name(if name == "partition" { "cut-off" } else { name });
     // The built-in tasks need no particular value.
     let takes_value = open.is_teachers() && names.iter().any(|name| commands::FIELD_TOOLS.contains(name));
@@ -74,12 +74,12 @@ pub fn LessonToolbox(LessonToolboxProps { open, has_controls }: &LessonToolboxPr
                 + usize::from(!manual)
                 <= LISTED_MAX
         };
-        tools.first().copied().filter(|_| tools.len() == 1 && shown.controls.is_empty()).filter(is_short)
+        tools.first().copied().filter(|_| tools.len() == 1 && step.controls.is_empty()).filter(is_short)
     });
     let chosen = use_state(|| listed);
     let unfolded = use_state(|| false);
     // Leave room for the lesson's controls, or else for a challenge's *Play* button.
-    let taken = shown.controls.len().max(usize::from(!manual && open.is_challenge()));
+    let taken = step.controls.len().max(usize::from(!manual && open.is_challenge()));
     let room = UNFOLDED.saturating_sub(taken).max(1);
     // A single further tool takes the place of *More*.
     let count = if *unfolded || tools.len() == room + 1 { tools.len() } else { room };
@@ -105,16 +105,16 @@ pub fn LessonToolbox(LessonToolboxProps { open, has_controls }: &LessonToolboxPr
         }
     };
 
-    let starts_itself = tools.is_empty() && shown.controls.iter().any(|control| control.plays);
+    let starts_itself = tools.is_empty() && step.controls.iter().any(|control| control.plays);
     let has_play = !manual && (!starts_itself || playing || open.step_state.status.is_begun);
     let unfold = unfolded.setter();
     let has_console = *use_memo((), |()| page.console_requests) < page.console_requests;
     let offers_console =
-        !has_console && tools.len() <= count && (shown.tools.is_none() || !open.presentation.is_format_2);
+        !has_console && tools.len() <= count && (step.tools.is_none() || !open.lesson.sets_up_screen);
     // A slider stays when the task is done, since its value is the result.
     let is_over = !open.is_learners_turn();
     let controls =
-        shown.controls.iter().filter(|control| *has_controls && (!is_over || control.range.is_some()));
+        step.controls.iter().filter(|control| *has_controls && (!is_over || control.range.is_some()));
 
     let toolbox = html! {
         <div class="toolbox" role="group" aria-label={say!("learn-tools").to_string()}>

@@ -78,30 +78,32 @@ impl<'a> Navigation<'a> {
     }
 
     fn needs_help(&self) -> bool {
-        self.is_task && !self.open.is_solved() && !self.open.presentation.is_tour
+        self.is_task && !self.open.is_solved() && !self.open.lesson.is_tour
     }
 
     /// Whether the learner can go on without leaving anything out.
     fn is_finished(&self) -> bool {
         let open = self.open;
         let is_asked = open.pending_question().is_some();
-        let is_changing = open.presentation.is_assignment && is_asked && open.saved_answer().is_some();
+        let is_changing = open.lesson.is_assignment && is_asked && open.saved_answer().is_some();
         open.is_done() || is_changing || open.is_review() && !is_asked
     }
 
     pub fn main_action(&self) -> MainAction<'a> {
-        let (open, shown) = (self.open, self.open.step_presentation());
+        let (open, step) = (self.open, self.open.step());
         let is_asked = open.pending_question().is_some() && !open.is_waiting();
         let is_open =
             self.is_task && open.is_learners_turn() && !open.step_state.status.is_met && !open.can_play_on();
-        match &shown.controls[..] {
+        match &step.controls[..] {
             _ if open.can_reveal() && self.page.layout == PageDisplayMode::Present => MainAction::Reveal,
-            _ if is_asked && shown.answer_kind != AnswerKind::One => MainAction::Answer,
+            _ if is_asked && *step.answer_kind() != AnswerKind::One => MainAction::Answer,
             _ if open.ordering_puzzle.is_some() && !open.step_state.is_sorted => MainAction::CheckOrder,
             [only] if is_open && only.plays && open.step_state.status.can_undo && open.is_built_in_tour() => {
                 MainAction::PlayOn
             }
-            [only] if is_open && only.range.is_none() && shown.measure.is_none() => MainAction::Perform(only),
+            [only] if is_open && only.range.is_none() && step.scene.measure.is_none() => {
+                MainAction::Perform(only)
+            }
             _ if self.is_finished() && self.has_next() => MainAction::Next,
             _ if self.is_finished() => MainAction::Leave,
             _ if self.needs_help() && open.has_hint() => MainAction::Hint,
@@ -151,7 +153,7 @@ impl<'a> Navigation<'a> {
             MainAction::Next => {
                 main_button("lesson-next", self.label_next(), Some(self.handle(step_navigation::next)))
             }
-            _ if open.presentation.is_assignment && !self.has_next() => Html::default(),
+            _ if open.lesson.is_assignment && !self.has_next() => Html::default(),
             MainAction::Leave if let Some(exit) = self.draw_exit(classes!("primary", MAIN_BUTTON)) => exit,
             MainAction::Leave | MainAction::Wait => {
                 let is_asked = open.pending_question().is_some();
@@ -172,7 +174,7 @@ impl<'a> Navigation<'a> {
             _ if self.has_next() => {
                 page_button(self.page, "lesson-next", self.label_next(), "quiet", step_navigation::next)
             }
-            MainAction::Leave if !self.open.presentation.is_assignment => Html::default(),
+            MainAction::Leave if !self.open.lesson.is_assignment => Html::default(),
             _ => self.draw_exit(classes!("quiet")).unwrap_or_default(),
         }
     }
@@ -233,13 +235,13 @@ impl<'a> Navigation<'a> {
     /// Draws the last step's other ways out of the lesson, and an assignment's *Hand in*.
     pub fn draw_other_exits(&self) -> Html {
         let Navigation { page, open, .. } = *self;
-        let is_assignment = open.presentation.is_assignment;
+        let is_assignment = open.lesson.is_assignment;
         let can_explore = page.layout != PageDisplayMode::Embed
             && !is_assignment
             && !open.is_review()
             && open.name() != FINAL_QUIZ
             // A plot has no cluster to keep.
-            && open.step_presentation().measure.is_none();
+            && open.step().scene.measure.is_none();
         // In the built-in course, the main button leads to the game and the path shouldn't have a side exit.
         let is_on_path = !self.has_next() && find_destination(page, open) == Destination::Game;
         let offers_game = open.is_built_in_tour() && page.layout == PageDisplayMode::Workbench;

@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 /// Draws the step's text, with the conclusion in place of the emphasised instruction at its end.
 pub fn draw_concluded(open: &OpenLessonState, conclusion: &LocalizedText) -> Html {
-    let mut blocks = open.step_presentation().blocks.clone();
+    let mut blocks = open.step().blocks.clone();
     if let Some(Block::Paragraph(text)) = blocks.last_mut()
         && matches!(text.last(), Some(InlineSpan::Strong(_)))
     {

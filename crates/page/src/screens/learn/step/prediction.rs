@@ -29,7 +29,7 @@ pub fn draw_prediction(
     watching: bool,
 ) -> Html {
     let answer = open.step_state.answer.as_ref();
-    let (kind, is_hidden) = (&open.step_presentation().answer_kind, open.presentation.is_assignment);
+    let (kind, is_hidden) = (open.step().answer_kind(), open.lesson.is_assignment);
     let (judged, is_several) = (answer.filter(|_| !watching && !is_hidden), *kind == AnswerKind::Several);
     let chosen = match answer {
         Some(answer) => answer.chosen,
@@ -68,12 +68,12 @@ pub fn draw_prediction(
         }
     };
 
-    let points = open.step_presentation().question_points.unwrap_or(1);
+    let points = open.step().question_points().unwrap_or(1);
     html! {
         <div class="prediction" role="group" aria-label={say!("learn-question").to_string()}>
             <p id="lesson-question">
                 <strong>{ draw_text(&question.text) }</strong>if is_several { { " " }{ say!("learn-select-all").into_html() } }
-                if open.presentation.is_assignment { { " " }<span class="par worth">{ say!("assignment-points", points).into_html() }</span> }
+                if open.lesson.is_assignment { { " " }<span class="par worth">{ say!("assignment-points", points).into_html() }</span> }
             </p>
             { draw_edit(open, false) }
             <ul class="plain">{ for open.choice_order().into_iter().map(|n| choice((n, &question.choices[n]))) }</ul>
@@ -87,7 +87,7 @@ pub fn draw_prediction(
                     <p class="par">{ say!("learn-watch").into_html() }</p>
                 }
             </div>
-            if let Some(rule) = question.rule().filter(|_| judged.is_some() && open.presentation.asks_rule) {
+            if let Some(rule) = question.rule().filter(|_| judged.is_some() && open.lesson.asks_rule) {
                 <DecidingRuleQuiz {rule} />
             }
         </div>
@@ -159,7 +159,7 @@ fn draw_explanation(
     answer: &ChosenAndCorrectAnswer,
 ) -> Html {
     let &ChosenAndCorrectAnswer { chosen, right, .. } = answer;
-    let kind = &open.step_presentation().answer_kind;
+    let kind = open.step().answer_kind();
     let picked =
         question.choices.iter().enumerate().filter(|(at, _)| chosen.is_some_and(|it| kind.has(it, *at)));
     let replies = picked.filter_map(|(_, choice)| choice.reply.as_ref());

@@ -20,7 +20,7 @@ pub struct ProofSceneProps {
 
 /// Returns the link whose name a step's text emphasises.
 pub fn find_discussed_link(step: &LessonStep) -> Option<&'static str> {
-    step.prose.iter().flatten().find_map(|span| match span {
+    step.prose().iter().flatten().find_map(|span| match span {
         InlineSpan::Strong(phrase) => proof::find_named_link(phrase),
         _ => None,
     })

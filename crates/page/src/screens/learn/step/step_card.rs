@@ -37,17 +37,17 @@ pub fn StepCard() -> Html {
 
     let navigation = Navigation::new(&page, open, clip);
     let Navigation { is_watching: watching, is_task, .. } = navigation;
-    let (step, is_tour) = (open.step(), open.presentation.is_tour);
+    let (step, is_tour) = (open.step(), open.lesson.is_tour);
     let is_end = open.is_last() && open.progress.step > 0 && step.question.is_none() && step.goals.is_empty();
     // A lesson in format 1 offers tools without a goal too.
-    let has_tools = is_task && open.step_presentation().measure.is_none()
-        || !open.presentation.is_format_2
+    let has_tools = is_task && open.step().scene.measure.is_none()
+        || !open.lesson.sets_up_screen
             && open.pending_question().is_none()
             && !open.is_quiz()
             && open.experiment.is_none();
 
     let is_graded = open.is_teachers()
-        || page.platform().is_course_site && open.course_position.is_some() && !open.presentation.is_tour;
+        || page.platform().is_course_site && open.course_position.is_some() && !open.lesson.is_tour;
     let can_hand_in = open.is_last()
         && is_graded
         && open.pending_question().is_none()
@@ -177,7 +177,7 @@ fn draw_ending(page: &PageHandle, open: &OpenLessonState) -> Html {
             { goal_status_and_hints::draw_result(open) }
         } else if open.name() == FINAL_QUIZ {
             { draw_score(page, open) }
-        } else if open.presentation.is_format_2 && !open.presentation.is_tour && !open.presentation.is_assignment {
+        } else if open.lesson.sets_up_screen && !open.lesson.is_tour && !open.lesson.is_assignment {
             <h3 class={classes!("lesson-learned", open.progress.done.then_some("is-right"))}>{ say!("learn-learned").into_html() }</h3>
         }
     }

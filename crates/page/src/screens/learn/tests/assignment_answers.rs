@@ -31,8 +31,8 @@ fn saved_answers_are_shown_again_and_a_changed_one_is_graded() {
         tab.answer(right);
     }
 
-    let (lesson, presentation) = parse_presented(QUIZ).unwrap();
-    let grader = AssignmentGrader::presented(lesson, presentation).unwrap();
+    let lesson = parse(QUIZ).unwrap();
+    let grader = AssignmentGrader::new(lesson).unwrap();
     let file = StudentTab::at(&storage, "/").file();
     assert_eq!(grader.right(&grader.grade(&file.record.lessons[0])), 3);
 }

@@ -65,9 +65,9 @@ fn a_hand_in_is_for_the_open_lesson_and_on_the_map_for_all() {
     hand_in(&tab);
     answer_again(&tab, NUMBER, 2);
 
-    let (lesson, presentation) = parse_presented(QUIZ).unwrap();
+    let lesson = parse(QUIZ).unwrap();
     tab.0.open_lesson("course/next.md", 1);
-    step_navigation::open_loaded(&tab.0.latest(), Some(LoadedLesson { presentation, ..lesson.into() }));
+    step_navigation::open_loaded(&tab.0.latest(), Some(lesson.into()));
     hand_in(&tab);
     assert_eq!(read_returned_points(&tab), 5);
     // It is too late once the key is out.

@@ -3,10 +3,10 @@
 use super::StudentTab;
 use crate::commands::{self, RequestRoute};
 use crate::screens::learn::playing::{attempt_tracking, scripted_run_playback, step_navigation};
-use crate::screens::learn::state::open_lesson_state::{LoadedLesson, REVIEW};
+use crate::screens::learn::state::open_lesson_state::REVIEW;
 use std::collections::BTreeSet;
 use std::rc::Rc;
-use wavetank_learn::learn::lesson::parse_presented;
+use wavetank_learn::learn::lesson::parse;
 use wavetank_sim::sim::{Action, Seed};
 
 fn read(name: &str) -> String {
@@ -16,9 +16,9 @@ fn read(name: &str) -> String {
 impl StudentTab {
     fn in_lesson(name: &str, step: usize) -> StudentTab {
         let tab = StudentTab::at(&Rc::default(), "/");
-        let (lesson, presentation) = parse_presented(&read(name.trim_start_matches(REVIEW))).unwrap();
+        let lesson = parse(&read(name.trim_start_matches(REVIEW))).unwrap();
         tab.0.open_lesson(name, step + 1);
-        step_navigation::open_loaded(&tab.0.latest(), Some(LoadedLesson { presentation, ..lesson.into() }));
+        step_navigation::open_loaded(&tab.0.latest(), Some(lesson.into()));
         tab
     }
 }
@@ -31,16 +31,16 @@ fn every_solution_works_after_one_press_of_each_control() {
     let mut spoiled = Vec::new();
     for row in rows.iter().filter(|row| row["track"] != "earlier") {
         let name = row["lesson"].as_str().unwrap();
-        for (step, shown) in parse_presented(&read(name)).unwrap().1.steps.iter().enumerate() {
-            for control in &shown.controls {
-                let tab = StudentTab::in_lesson(name, step);
+        for (at, step) in parse(&read(name)).unwrap().steps.iter().enumerate() {
+            for control in &step.controls {
+                let tab = StudentTab::in_lesson(name, at);
                 scripted_run_playback::reveal_answer(&tab.0);
                 step_navigation::restart(&tab.0);
                 tab.press(control);
                 tab.solve(0);
                 tried += 1;
                 if !tab.lesson().is_solved() {
-                    spoiled.push(format!("{name} {}: {}", step + 1, control.label));
+                    spoiled.push(format!("{name} {}: {}", at + 1, control.label));
                 }
             }
         }
@@ -105,7 +105,7 @@ fn a_shown_solution_has_the_ending_at_its_end() {
 #[test]
 fn an_assignment_stops_at_its_goal() {
     let tab = StudentTab::in_assignment(&Rc::default(), &read("elections"), 0);
-    tab.press(&tab.lesson().step_presentation().controls[0]);
+    tab.press(&tab.lesson().step().controls[0]);
     assert!(tab.lesson().is_solved() && !tab.lesson().is_learners_turn());
 }
 

@@ -5,7 +5,7 @@ use crate::commands::{self, RequestRoute};
 use crate::screens::learn::playing::attempt_tracking;
 use crate::screens::learn::source;
 use crate::screens::learn::state::lesson_progress_store;
-use wavetank_learn::learn::lesson::{LessonButtonOrSlider, LessonScript, parse_presented};
+use wavetank_learn::learn::lesson::{LessonButtonOrSlider, LessonScript, parse};
 use wavetank_learn::learn::progress::SubmittedSolution;
 use wavetank_sim::kv::Op;
 use wavetank_sim::sim::{Action, ClientId};
@@ -26,7 +26,7 @@ impl StudentTab {
 
     /// Stores the solution in the teacher's text as the student's own.
     pub(super) fn store_solution(&self, text: &str, step: usize) {
-        let (lesson, _) = parse_presented(text).unwrap();
+        let lesson = parse(text).unwrap();
         let mut run = lesson.opening(step).unwrap();
         let from = run.world().events();
         lesson.steps[step].solutions[0].perform(&mut run).unwrap();
@@ -57,7 +57,7 @@ impl StudentTab {
     }
 
     fn offers(&self, tool: &str) -> bool {
-        self.lesson().step_presentation().tools.iter().flatten().any(|it| it == tool)
+        self.lesson().step().tools.iter().flatten().any(|it| it == tool)
     }
 
     /// Follows a solution, without the commands that are no longer possible. The page chooses what its tool writes.

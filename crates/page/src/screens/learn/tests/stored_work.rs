@@ -36,7 +36,7 @@ fn courses_on_one_origin_keep_separate_answers_under_the_same_name() {
     }
     assert_eq!(StudentTab::at(&storage, "/ds/").handed_in(), []);
 
-    let name = parse_presented(&without_solutions(QUIZ).unwrap()).unwrap().1.progress_name(ADDRESS);
+    let name = parse(&without_solutions(QUIZ).unwrap()).unwrap().progress_name(ADDRESS);
     assert_eq!([first, second].map(|tab| tab.file().record.lessons[0].lesson.clone()), [name.clone(), name]);
 }
 

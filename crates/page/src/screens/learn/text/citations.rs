@@ -90,7 +90,7 @@ pub fn draw_cited(mut text: &str) -> Html {
 pub fn draw_source(open: &OpenLessonState) -> Html {
     let source = open.lesson.source.as_str();
     html! {
-        if !open.is_teachers() && !open.presentation.is_tour && find_citation(source).is_some() {
+        if !open.is_teachers() && !open.lesson.is_tour && find_citation(source).is_some() {
             <p class="lesson-source">{ draw_cited(&say!("learn-read-on", source).to_string()) }</p>
         }
     }

@@ -24,7 +24,7 @@ pub fn draw_text(text: &Paragraph) -> Html {
 
 /// Draws a step's text. A lesson that has no URL shows alternative texts instead of images.
 pub fn paragraphs(open: &OpenLessonState, step: usize, words: fn(&Paragraph) -> Html) -> Html {
-    draw_step_blocks(open, &open.presentation.steps[step].blocks, words)
+    draw_step_blocks(open, &open.lesson.steps[step].blocks, words)
 }
 
 /// Like [`paragraphs`], for a changed copy of a step's text.
