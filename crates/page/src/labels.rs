@@ -397,6 +397,13 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_guests_own_message_is_not_taken_for_one_of_rafts() {
+        let [from, to] = ["S1", "S2"].map(|name| name.parse().unwrap());
+        let content = PacketContent::Raft(Message { from, to, term: Term(1), body: MessageBody::Other });
+        assert_eq!(kind_label(content_name(&content)).to_string(), "Other message");
+    }
+
+    #[test]
     fn a_no_op_is_named_and_a_placeholder_is_not() {
         let of = |client, op| Payload::Command(KvCommand { client, serial: 0, session: false, op }.encode());
         let placeholder = wavetank_sim::sim::notation::entry(Term(2), wavetank_raft::Index(3)).payload;

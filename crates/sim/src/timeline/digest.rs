@@ -227,3 +227,21 @@ fn digest_summary(digest: &mut Digest, summary: &ServerSummary) {
         digest.word(summary.first_index.0);
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::raft::ReadId;
+
+    #[test]
+    fn a_guests_own_message_has_the_digest_that_documents_store() {
+        let stored = MessageBody::ReadIndexReply { asked: Term(0), read: ReadId(u64::MAX), index: None };
+        let [from, to] = ["S1", "S2"].map(|name| name.parse().unwrap());
+        let [now, then] = [MessageBody::Other, stored].map(|body| {
+            let mut digest = Digest::default();
+            digest_message(&mut digest, &Message { from, to, term: Term(3), body });
+            digest
+        });
+        assert_eq!(now, then);
+    }
+}
