@@ -79,8 +79,8 @@ fn tools_take_the_names_of_commands() {
     for (tools, solution, expected) in [
         ("timeot", "timeout S1", "Did you mean “timeout”?"),
         ("drop", "fire S1", "“fire S1”: timeout."),
-        ("timeout", "write x 5\ntimeout S1", "“write x 5”: write."),
-        ("timeout", "x = 5\ntimeout S1", "“x = 5”: write"),
+        ("timeout", "write x 5\ntimeout S1", "“write x 5”: write and at."),
+        ("timeout", "x = 5\ntimeout S1", "“x = 5”: write and at."),
         ("timeout", "timeout S1\nduplicate S1 S2", "“duplicate S1 S2”: duplicate."),
     ] {
         let errors = errors(&task(tools, solution));

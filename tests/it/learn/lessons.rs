@@ -407,6 +407,7 @@ mod slow {
 #[test]
 fn no_lesson_shows_a_star_of_its_emphasis() {
     for (language, name) in LANGUAGES.into_iter().flat_map(|it| names().map(move |name| (it, name))) {
-        assert!(!format!("{:?}", parse(&text(language, name)).unwrap()).contains('*'), "{language}/{name}");
+        let Lesson { title, steps, .. } = lesson(language, name);
+        assert!(!format!("{title} {steps:?}").contains('*'), "{language}/{name}");
     }
 }

@@ -232,6 +232,7 @@ fn a_caption_of_an_earlier_release_is_split_after_its_first_sentence() {
 /// Opens the script's run from its file, without the script.
 fn reopen(tab: &Tab, change: impl FnOnce(&mut RunDocument)) {
     let mut document = RunDocument::from_text(&tab.run().document().to_json()).unwrap();
+    document.script = None;
     change(&mut document);
     tab.run().open_document(&document).unwrap();
     assert!(tab.run().has_recorded_walkthrough());
