@@ -1,5 +1,5 @@
 //! Reads the commands that were stored with release 0.7 or earlier: lessons in formats 1 and 2, and the scripts of
-//! saved runs. **They keep their meaning**, and nothing else knows that it differed from today's.
+//! saved runs. **They keep their meaning.**
 //!
 //! A `#` or `;` in a write was part of its value. In a lesson, `propose` took its key and value verbatim.
 
