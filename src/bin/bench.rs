@@ -121,7 +121,7 @@ fn bench_guards() {
 fn time_heartbeat_ns<O: GuardObserver>(steps: u32, observer: &mut O, mut after: impl FnMut(&mut O)) -> f64 {
     let [leader, follower] = [1, 2].map(|n| ServerId::new(n).expect("there are nine"));
     let disk = DurableState::new(Configuration::of_first(5));
-    let options = SimOptions::raftscope().for_server();
+    let options = SimOptions::raftscope().raft;
     let mut node = Node::new(follower, options, &disk, Rules::ALL_ON, &mut Unobserved);
     let mut effects: Vec<Effect> = Vec::new();
     let heartbeat = MessageBody::AppendEntries {

@@ -182,7 +182,7 @@ fn compare_fates(states: &[ServerShorthand], fate: impl Fn(Index, Term) -> Entry
 pub fn random_run(seed: u64, count: u8, entries: u64, steps: std::ops::Range<i32>) -> Run {
     let mut dice = Xoshiro256PlusPlus::seed_from_u64(seed);
     let mut setup = Setup::new(count, seed);
-    setup.options.max_entries = 1;
+    setup.options.raft.max_entries = 1;
     let mut run = Run::new(&setup).unwrap();
     run.act(Action::Manual { on: true }).unwrap();
     for _ in 0..dice.random_range(steps) {

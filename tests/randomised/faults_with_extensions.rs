@@ -19,7 +19,7 @@ use wavetank::explore::{
 };
 use wavetank::kv::{KvOutput, Op};
 use wavetank::raft::{
-    ConfigChange, Configuration, Guard, GuardObserver, Payload, Rule, ServerId, ServerSet, quorum,
+    ConfigChange, Configuration, Guard, GuardObserver, Options, Payload, Rule, ServerId, ServerSet, quorum,
 };
 use wavetank::sim::{
     Action, ClientId, Event, FinishedRequest, RequestOutcome, Seed, Server, Setup, SimOptions,
@@ -236,7 +236,10 @@ fn recover<J: FaultRunObserver>(seed: u64, world: &mut World, judge: &mut J) -> 
     if disturbed {
         // Without stickiness a server that was removed, and is still a voter to its own knowledge, can
         // depose every leader before that has brought a new server's log up to date (D4.2.3).
-        let options = SimOptions { stickiness: true, pre_vote: true, ..world.options().clone() };
+        let options = SimOptions {
+            raft: Options { stickiness: true, pre_vote: true, ..world.options().raft },
+            ..world.options().clone()
+        };
         let _ = world.act(&Action::SetOptions { options: options.into() }, judge);
         found = run_until_it_holds(world, LEADER_WITHIN_US, judge, |world, judge| has_leader(world, judge));
     }

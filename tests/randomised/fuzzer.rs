@@ -112,8 +112,9 @@ fn options_can_be_had_otherwise_in_every_run_and_in_every_switch_of_them() {
         target: SoughtViolationOrGoal::Goal("leaders >= 1".parse().unwrap()),
         ..seeds(20)
     };
-    let report = fuzz_seeds(&what, 1, |options| (options.noop, options.link.loss_ppm) = (true, 0), |_| true);
-    assert!(first(&report).recording.setup.options.noop);
+    let report =
+        fuzz_seeds(&what, 1, |options| (options.raft.noop, options.link.loss_ppm) = (true, 0), |_| true);
+    assert!(first(&report).recording.setup.options.raft.noop);
     let loss = FuzzConfig {
         target: SoughtViolationOrGoal::Goal("leaders >= 9".parse().unwrap()),
         seeds: 0..60,
@@ -124,9 +125,9 @@ fn options_can_be_had_otherwise_in_every_run_and_in_every_switch_of_them() {
     let without = fuzz_seeds(&loss, 2, |options| options.link.loss_ppm = 0, |_| true);
     assert!(without.counts.of("messages lost") < drawn.counts.of("messages lost"));
     let (_, actions) =
-        FuzzFeatureSet::All.sample(3, 0, 60_000_000, Rules::ALL_ON, |options| options.max_entries = 77);
+        FuzzFeatureSet::All.sample(3, 0, 60_000_000, Rules::ALL_ON, |options| options.raft.max_entries = 77);
     let switched = actions.iter().filter_map(|(_, action)| match action {
-        Action::SetOptions { options } => Some(options.max_entries),
+        Action::SetOptions { options } => Some(options.raft.max_entries),
         _ => None,
     });
     let switched: Vec<u32> = switched.collect();

@@ -29,7 +29,7 @@ fn endings(seeds: u64, plan: FuzzFeatureSet, ending: HealingMode, off: &[Rule]) 
 /// Switches on PreVote, CheckQuorum and stickiness, with which a majority tolerates messages from unhealed
 /// servers.
 fn ignoring(options: &mut SimOptions) {
-    (options.pre_vote, options.check_quorum, options.stickiness) = (true, true, true);
+    (options.raft.pre_vote, options.raft.check_quorum, options.raft.stickiness) = (true, true, true);
 }
 
 fn go(what: &FuzzConfig, adjust: fn(&mut SimOptions)) -> FuzzReport {

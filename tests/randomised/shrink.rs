@@ -7,7 +7,7 @@ use wavetank::explore::{
     FuzzConfig, FuzzFeatureSet, ShrinkError, ShrinkResult, SoughtViolationOrGoal, ViolationFingerprint,
     fuzz_seeds, shrink,
 };
-use wavetank::raft::{Rule, Rules, ServerId, Timer};
+use wavetank::raft::{Options, Rule, Rules, ServerId, Timer};
 use wavetank::sim::{Action, Setup, SimOptions};
 use wavetank::timeline::{Recording, Run, RunTimestamp, StartState};
 
@@ -93,7 +93,11 @@ fn s(n: u8) -> ServerId {
 fn made_by_hand() -> Recording {
     let mut setup = Setup::new(5, 987_654_321);
     setup.rules_off = Rules::without(&[Rule::QuorumOfAll, Rule::PrevLogTerm, Rule::CommitAfterQuorum]);
-    setup.options = SimOptions { noop: true, max_entries: 7, client_attempts: 3, ..SimOptions::default() };
+    setup.options = SimOptions {
+        raft: Options { noop: true, max_entries: 7, ..Options::default() },
+        client_attempts: 3,
+        ..SimOptions::default()
+    };
     setup.options.link.loss_ppm = 100_000;
     setup.options.link.duplicate_ppm = 50_000;
     let mut run = Run::new(&setup).unwrap();

@@ -241,9 +241,9 @@ fn there_is_no_objection_to_a_state_of_a_fault_run() {
             10_000_000,
             Rules::ALL_ON,
             |options| {
-                options.pre_vote = seed % 2 == 0;
-                options.check_quorum = seed % 3 == 0;
-                options.noop = seed % 5 == 0;
+                options.raft.pre_vote = seed % 2 == 0;
+                options.raft.check_quorum = seed % 3 == 0;
+                options.raft.noop = seed % 5 == 0;
             },
         );
         let mut world = World::new(&setup);
@@ -478,7 +478,7 @@ fn states_of_real_runs_without_terms_and_commits_are_never_unreachable_and_nearl
     for seed in 0.. {
         let (servers, length_us) = ([3, 5, 4, 5, 3, 7][seed as usize % 6], 1_000_000 + seed % 9 * 1_000_000);
         let (setup, actions) = FuzzFeatureSet::Figure2
-            .sample(seed, servers, length_us, RULES, |options| options.noop = seed % 3 == 0);
+            .sample(seed, servers, length_us, RULES, |options| options.raft.noop = seed % 3 == 0);
         let mut world = World::new(&setup);
         let mut doubter = FalseUnreachabilityCheck {
             checker: PropertyChecker::new(&world),

@@ -258,7 +258,13 @@ mod tests {
     use serde_json::json;
 
     fn asked_for(short: &str) -> Value {
-        let action = action(short, &SimOptions { heartbeat_us: 70_000, ..SimOptions::default() });
+        let action = action(
+            short,
+            &SimOptions {
+                raft: crate::raft::Options { heartbeat_us: 70_000, ..Default::default() },
+                ..SimOptions::default()
+            },
+        );
         serde_json::to_value(action.unwrap_or_else(|why| panic!("{short}: {why}"))).unwrap()
     }
 
@@ -390,13 +396,13 @@ mod tests {
         let one =
             run_arguments(r#"{"servers":3,"seed":7,"rulesOff":["oneVotePerTerm"],"options":{"noop":true}}"#);
         let setup = one.unwrap().setup;
-        assert_eq!((setup.servers, setup.seed, setup.options.noop), (3, Seed(7), true));
+        assert_eq!((setup.servers, setup.seed, setup.options.raft.noop), (3, Seed(7), true));
         assert_eq!(setup.rules_off.off().count(), 1);
         let part =
             run_arguments(r#"{"options":{"link":{"lossPpm":5},"election":{"maxUs":400000}}}"#).unwrap();
         assert_eq!(part.setup.options.link.latency.min_us, 10_000);
         assert_eq!(
-            (part.setup.options.election.min_us, part.setup.options.election.max_us),
+            (part.setup.options.raft.election.min_us, part.setup.options.raft.election.max_us),
             (150_000, 400_000)
         );
     }

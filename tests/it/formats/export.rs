@@ -19,7 +19,7 @@ use std::sync::LazyLock;
 use wavetank::export::trace::TraceExporter;
 use wavetank::export::{EventReplayError, ReplayFinalState, ReplayListener, ReplayedEvent, replay_into};
 use wavetank::kv::Op;
-use wavetank::raft::{Backtracking, ServerId};
+use wavetank::raft::{Backtracking, Options, ServerId};
 use wavetank::sim::{Action, Setup, SimOptions, World};
 use wavetank::timeline::{Recording, Run, StartState};
 
@@ -41,7 +41,10 @@ fn record_fault_runs(share: fn(u64) -> u64) -> Vec<Recording> {
 fn figure_7(backtracking: Backtracking) -> Recording {
     let state = "S1:L8 1114455666 c3 / S2 111445566 / S3 1114 / S4 11144556666 / S5 111445566677 \
                  / S6 1114444 / S7 11122233333";
-    let setup = Setup { options: SimOptions { backtracking, ..SimOptions::default() }, ..Setup::new(7, 1) };
+    let setup = Setup {
+        options: SimOptions { raft: Options { backtracking, ..Options::default() }, ..SimOptions::default() },
+        ..Setup::new(7, 1)
+    };
     let mut run = Run::from_start(&setup, StartState::State(state.into())).unwrap();
     let op = Op::Put { key: "x".into(), value: "1".into() };
     let leader = ServerId::first(1).next().unwrap();

@@ -13,7 +13,7 @@ use std::path::Path;
 use wavetank::learn::examples::FIRST;
 use wavetank::learn::lesson::{judge, parse};
 use wavetank::learn::what_if::Transcript;
-use wavetank::raft::{Index, RoleName, Rules, Term};
+use wavetank::raft::{Index, Options, RoleName, Rules, Term};
 use wavetank::sim::{Action, Bootstrap, Setup, SimOptions};
 use wavetank::timeline::{BranchData, Caption, InitialPlayback, Run, RunDocument};
 
@@ -350,7 +350,11 @@ fn three(options: SimOptions) -> Setup {
 
 /// As in etcd, the logs begin with entries of a term that has no leader.
 fn bootstrap() -> RunDocument {
-    let options = SimOptions { bootstrap: Bootstrap::Members, noop: true, ..SimOptions::default() };
+    let options = SimOptions {
+        raft: Options { noop: true, ..Options::default() },
+        bootstrap: Bootstrap::Members,
+        ..SimOptions::default()
+    };
     let (mut run, mut captions) = (Run::new(&three(options)).unwrap(), Vec::new());
     common::act(&mut run, Action::Manual { on: true });
     time_out(&mut run, 1);
@@ -365,7 +369,8 @@ fn bootstrap() -> RunDocument {
 
 /// As in NATS, a new cluster needs every vote.
 fn unanimous_start() -> RunDocument {
-    let options = SimOptions { unanimous_start: true, ..SimOptions::default() };
+    let options =
+        SimOptions { raft: Options { unanimous_start: true, ..Options::default() }, ..SimOptions::default() };
     let (mut run, mut captions) = (manual_state(&three(options), "S1 / S2 / S3"), Vec::new());
     crash(&mut run, 3);
     time_out(&mut run, 1);
@@ -381,7 +386,8 @@ fn unanimous_start() -> RunDocument {
 
 /// As in PySyncObj, a candidate that is refused learns nothing.
 fn silent_refusal() -> RunDocument {
-    let options = SimOptions { silent_refusal: true, ..SimOptions::default() };
+    let options =
+        SimOptions { raft: Options { silent_refusal: true, ..Options::default() }, ..SimOptions::default() };
     let (mut run, mut captions) = (manual_state(&three(options), "S1:F1 1 / S2:F5 1 / S3:F5 1"), Vec::new());
     for (asked, name) in [(2, "silent-refusal-a"), (3, "silent-refusal-b")] {
         time_out(&mut run, 1);
@@ -396,7 +402,10 @@ fn silent_refusal() -> RunDocument {
 
 /// As in OVSDB, a leader without a majority becomes a candidate.
 fn stand_after_loss() -> RunDocument {
-    let options = SimOptions { stand_after_loss: true, check_quorum: true, ..SimOptions::default() };
+    let options = SimOptions {
+        raft: Options { stand_after_loss: true, check_quorum: true, ..Options::default() },
+        ..SimOptions::default()
+    };
     let mut run = common::state_with(&three(options), "S1:L1 1 c1 / S2:F1 1 c1 / S3:F1 1 c1");
     let mut captions = Vec::new();
     let role = |run: &Run| common::server(run, 1).node.role().name();

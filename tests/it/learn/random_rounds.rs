@@ -34,8 +34,8 @@ fn talks(world: &World, one: ServerId, other: ServerId) -> bool {
 fn would_win(world: &World, candidate: ServerId, voters: ServerSet) -> bool {
     let options = world.options();
     let votes = |id: &ServerId| {
-        let keeps_lead =
-            node(world, *id).is_leader() && (options.pre_vote || options.stickiness || options.lease);
+        let keeps_lead = node(world, *id).is_leader()
+            && (options.raft.pre_vote || options.raft.stickiness || options.raft.lease);
         talks(world, candidate, *id) && log_end(world, *id) <= log_end(world, candidate) && !keeps_lead
     };
     let count = 1 + voters.iter().filter(votes).count();

@@ -430,8 +430,8 @@ fn combinations() -> impl Iterator<Item = (String, Setup)> {
         let on = |bit: u8| bits & 1 << bit != 0;
         let mut setup = Setup::new(5, 11);
         let options = &mut setup.options;
-        (options.pre_vote, options.check_quorum, options.stickiness) = (on(0), on(1), on(2));
-        options.noop = true;
+        (options.raft.pre_vote, options.raft.check_quorum, options.raft.stickiness) = (on(0), on(1), on(2));
+        options.raft.noop = true;
         let name = format!("PreVote {}, check of the quorum {}, stickiness {}", on(0), on(1), on(2));
         (name, setup)
     })
@@ -478,7 +478,7 @@ fn a_candidate_with_a_higher_term_and_a_short_log_is_taken_in_again() {
 #[test]
 fn a_server_that_was_cut_off_disturbs_nobody_when_it_returns_if_it_has_asked_beforehand() {
     for (name, setup) in combinations() {
-        let pre_vote = setup.options.pre_vote;
+        let pre_vote = setup.options.raft.pre_vote;
         let mut run = state_with(&setup, "S1:L2 11 c2 / S2:F2 11 / S3:F2 11 / S4:F2 11 / S5:F2 11");
         wait(&mut run, 200);
         act(&mut run, groups("1234 5"));
@@ -495,7 +495,7 @@ fn a_server_that_was_cut_off_disturbs_nobody_when_it_returns_if_it_has_asked_bef
 #[test]
 fn a_leader_that_nobody_answers_gives_up_only_if_it_checks_its_quorum() {
     for (name, setup) in combinations() {
-        let check_quorum = setup.options.check_quorum;
+        let check_quorum = setup.options.raft.check_quorum;
         let mut run = state_with(&setup, "S1:L2 11 c2 / S2:F2 11 / S3:F2 11 / S4:F2 11 / S5:F2 11");
         wait(&mut run, 200);
         act(&mut run, groups("12 345"));
@@ -514,10 +514,10 @@ fn a_leader_that_speaks_and_hears_nobody_is_replaced_if_it_checks_its_quorum() {
         wait(&mut run, 200);
         (2..=5).for_each(|n| drop(run.act(Action::Cut { from: s(n), to: s(1) })));
         wait(&mut run, 3000);
-        if !setup.options.check_quorum {
+        if !setup.options.raft.check_quorum {
             assert_eq!(leader(&run), Some(s(1)), "{name}: the others hear it and wait, for ever");
             assert_eq!(run.world().servers().iter().filter(|server| server.node.is_leader()).count(), 1);
-        } else if setup.options.pre_vote || setup.options.stickiness {
+        } else if setup.options.raft.pre_vote || setup.options.raft.stickiness {
             // The server that hears no leader asks for votes, and is ignored.
             let (first, before) = (leader(&run).unwrap(), term(&run, 2));
             assert_ne!(first, s(1), "{name}");
@@ -561,7 +561,7 @@ fn in_a_chain_the_two_ends_do_not_depose_each_other_for_ever() {
         wait(&mut run, 2000);
         let before = term(&run, 2);
         wait(&mut run, 4000);
-        if setup.options.pre_vote {
+        if setup.options.raft.pre_vote {
             assert_eq!(term(&run, 2), before, "{name}");
             assert_eq!(ask(&mut run, put("x", "1")), RequestOutcome::Done(KvOutput::Done), "{name}");
         }
@@ -575,8 +575,8 @@ fn where_all_hear_one_server_only_that_one_leads_in_the_end_if_the_old_leader_ch
     // Every server, including the leader S1, reaches only S3. S3 still hears S1, so it refuses all votes.
     for check_quorum in [false, true] {
         let mut setup = Setup::new(5, 11);
-        setup.options.noop = true;
-        (setup.options.pre_vote, setup.options.check_quorum) = (true, check_quorum);
+        setup.options.raft.noop = true;
+        (setup.options.raft.pre_vote, setup.options.raft.check_quorum) = (true, check_quorum);
         let mut run = state_with(&setup, "S1:L2 11 c2 / S2:F2 11 / S3:F2 11 / S4:F2 11 / S5:F2 11");
         act(&mut run, groups("13 23 43 53"));
         wait(&mut run, 5000);
@@ -594,7 +594,7 @@ fn where_all_hear_one_server_only_that_one_leads_in_the_end_if_the_old_leader_ch
 #[test]
 fn a_cluster_that_was_restarted_as_a_whole_finds_a_leader() {
     for (name, mut setup) in combinations() {
-        setup.options.lease = true;
+        setup.options.raft.lease = true;
         let mut run = Run::new(&setup).unwrap();
         any_leader(&mut run);
         for _ in 0..5 {

@@ -185,7 +185,7 @@ fn a_leader_or_a_candidate_is_not_confused_by_it() {
 
 fn setup(servers: u8) -> Setup {
     let mut setup = Setup::new(servers, 4);
-    setup.options.noop = true;
+    setup.options.raft.noop = true;
     setup
 }
 
@@ -217,7 +217,8 @@ fn leadership_goes_round_while_clients_write_and_none_of_them_fails() {
     for bits in 0..8_u8 {
         let mut setup = setup(5);
         let options = &mut setup.options;
-        (options.pre_vote, options.stickiness, options.lease) = (bits & 1 != 0, bits & 2 != 0, bits & 4 != 0);
+        (options.raft.pre_vote, options.raft.stickiness, options.raft.lease) =
+            (bits & 1 != 0, bits & 2 != 0, bits & 4 != 0);
         options.workload_every_us = 10_000;
         let mut run = Run::new(&setup).unwrap();
         any_leader(&mut run);
@@ -324,7 +325,7 @@ fn a_request_to_start_an_election_that_comes_after_the_leader_has_given_up_still
 #[test]
 fn a_server_that_lags_behind_by_far_gets_its_entries_and_then_leads() {
     let mut setup = setup(3);
-    setup.options.max_entries = 16;
+    setup.options.raft.max_entries = 16;
     let mut run = led_by_1(&setup);
     crash(&mut run, 3);
     for n in 0..60 {
@@ -358,7 +359,7 @@ fn if_the_leader_crashes_meanwhile_an_election_settles_it() {
 fn without_the_flag_in_the_request_nobody_would_vote() {
     // With stickiness, a manually triggered election fails while the leader is heard.
     let mut setup = setup(3);
-    setup.options.stickiness = true;
+    setup.options.raft.stickiness = true;
     let mut run = led_by_1(&setup);
     act(&mut run, Action::Fire { server: s(2), timer: Timer::Election });
     wait(&mut run, 100);
@@ -379,7 +380,7 @@ fn without_the_flag_in_the_request_nobody_would_vote() {
 #[test]
 fn a_leader_that_is_to_go_can_hand_over_before_it_is_removed() {
     let mut setup = setup(3);
-    setup.options.pre_vote = true;
+    setup.options.raft.pre_vote = true;
     let mut run = led_by_1(&setup);
     assert_eq!(ask(&mut run, put("x", "0")), done());
     transfer(&mut run, 2);

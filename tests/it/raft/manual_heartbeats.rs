@@ -5,7 +5,7 @@ use crate::common;
 use common::*;
 use serde_json::json;
 use wavetank::check::Property;
-use wavetank::raft::{Index, MessageBody, ReplicationMode, Rule, Rules, TimerRange};
+use wavetank::raft::{Index, MessageBody, Options, ReplicationMode, Rule, Rules, TimerRange};
 use wavetank::sim::{Action, ActionRefusal, PacketName, Setup, SimOptions};
 use wavetank::timeline::Run;
 
@@ -100,7 +100,10 @@ fn it_is_held_and_released_as_any_request_and_keeps_its_content_from_when_it_was
 #[test]
 fn nothing_counts_as_sent() {
     for window in [0, 8] {
-        let setup = Setup { options: SimOptions { window, ..SimOptions::default() }, ..Setup::new(3, 1) };
+        let setup = Setup {
+            options: SimOptions { raft: Options { window, ..Options::default() }, ..SimOptions::default() },
+            ..Setup::new(3, 1)
+        };
         let mut run = manual_state(&setup, "S1:L1 1 c1 / S2:F1 1 / S3:F1 1");
         let before = server(&run, 1).node.clone();
         act(&mut run, send(1, 2, true));
@@ -112,7 +115,10 @@ fn nothing_counts_as_sent() {
 
 #[test]
 fn it_leaves_while_the_entries_that_it_does_not_carry_are_written() {
-    let options = SimOptions { write_before_send: true, ..SimOptions::default() };
+    let options = SimOptions {
+        raft: Options { write_before_send: true, ..Options::default() },
+        ..SimOptions::default()
+    };
     let mut run = state_with(&Setup { options, ..Setup::new(3, 1) }, "S1:L1 1 c1 / S2:F1 1 / S3:F1 1");
     wait(&mut run, 120);
     let fsync = Some(TimerRange { min_us: 100_000, max_us: 100_000 });

@@ -525,7 +525,7 @@ fn a_new_leader_leaves_the_newcomer_a_learner() {
 
 fn setup(servers: u8) -> Setup {
     let mut setup = Setup::new(servers, 5);
-    setup.options.noop = true;
+    setup.options.raft.noop = true;
     setup
 }
 
@@ -567,7 +567,7 @@ fn done(run: &mut Run, value: &str) {
 fn a_cluster_of_one_grows_to_nine_with_empty_servers_and_shrinks_to_one_again() {
     for rounds in [0, 10] {
         let mut setup = setup(1);
-        setup.options.catch_up_rounds = rounds;
+        setup.options.raft.catch_up_rounds = rounds;
         let mut run = Run::new(&setup).unwrap();
         any_leader(&mut run);
         done(&mut run, "1");
@@ -654,10 +654,10 @@ fn a_change_that_a_deposed_leader_began_is_undone() {
 fn a_slow_newcomer_stays_a_learner_and_a_fast_one_becomes_a_voter() {
     for (one_way_ms, voter) in [(10, true), (60, true), (120, false), (400, false)] {
         let mut setup = setup(3);
-        setup.options.catch_up_rounds = 4;
+        setup.options.raft.catch_up_rounds = 4;
         setup.options.workload_every_us = 20_000;
-        setup.options.window = 64;
-        setup.options.backtracking = Backtracking::ConflictHints;
+        setup.options.raft.window = 64;
+        setup.options.raft.backtracking = Backtracking::ConflictHints;
         let mut run = Run::new(&setup).unwrap();
         any_leader(&mut run);
         wait(&mut run, 1000);
@@ -688,8 +688,8 @@ fn a_server_that_was_removed_disturbs_the_others_unless_they_know_better() {
         [(false, false, true), (true, false, false), (false, true, false), (true, true, false)]
     {
         let mut setup = setup(4);
-        setup.options.pre_vote = pre_vote;
-        setup.options.stickiness = stickiness;
+        setup.options.raft.pre_vote = pre_vote;
+        setup.options.raft.stickiness = stickiness;
         let mut run = Run::new(&setup).unwrap();
         any_leader(&mut run);
         done(&mut run, "1");

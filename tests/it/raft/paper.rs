@@ -265,7 +265,7 @@ fn s5_3_each_follower_of_figure_7_ends_with_the_leaders_log() {
     for backtracking in [Backtracking::StepByOne, Backtracking::ConflictHints] {
         for row in rows(FOLLOWERS) {
             let mut options = Setup::new(3, 1).options;
-            options.backtracking = backtracking;
+            options.raft.backtracking = backtracking;
             let setup = Setup { options, ..Setup::new(3, 1) };
             // S3 has the committed entries, so that they are on a majority.
             let text = format!("S1:L8 {LEADER} c9 / S2:F7 {} / S3:F7 111445566", row[1]);

@@ -326,10 +326,10 @@ fn nor_does_what_was_replaced_and_came_back_before_its_last_write_is_done() {
 
 fn world(window: u32) -> Setup {
     let mut setup = Setup::new(3, 8);
-    setup.options.noop = true;
-    setup.options.window = window;
-    setup.options.max_entries = 8;
-    setup.options.backtracking = Backtracking::ConflictHints;
+    setup.options.raft.noop = true;
+    setup.options.raft.window = window;
+    setup.options.raft.max_entries = 8;
+    setup.options.raft.backtracking = Backtracking::ConflictHints;
     setup
 }
 
@@ -352,7 +352,7 @@ fn a_pipeline_over_a_link_that_loses_doubles_and_reorders_delivers_everything_in
     for window in [0, 1, 7, 64] {
         for write_before_send in [false, true] {
             let mut setup = world(window);
-            setup.options.write_before_send = write_before_send;
+            setup.options.raft.write_before_send = write_before_send;
             let latency = TimerRange { min_us: 1000, max_us: 60_000 };
             let mut run = state_with(&setup, "S1:L1 / S2:F1 / S3:F1");
             let link = NetworkLinkOptions {

@@ -356,10 +356,10 @@ fn get(run: &mut Run, mode: ReadMode, to: u8) -> RequestOutcome {
 /// Messages take a millisecond, writes a tenth, elections little more than their shortest timeout.
 fn swift(servers: u8) -> Setup {
     let mut setup = Setup::new(servers, 1);
-    setup.options.noop = true;
-    setup.options.stickiness = true;
-    setup.options.lease = true;
-    setup.options.election = TimerRange { min_us: 150_000, max_us: 155_000 };
+    setup.options.raft.noop = true;
+    setup.options.raft.stickiness = true;
+    setup.options.raft.lease = true;
+    setup.options.raft.election = TimerRange { min_us: 150_000, max_us: 155_000 };
     setup.options.link = NetworkLinkOptions {
         latency: TimerRange { min_us: 1000, max_us: 1000 },
         ..NetworkLinkOptions::default()
@@ -483,8 +483,8 @@ fn leases_hold_while_clocks_drift_no_more_than_allowed_and_not_beyond() {
         let ppm = |text: &str| text.parse::<i32>().expect("millionths");
         let missed = (1..=6).any(|seed| {
             let mut setup = Setup { seed: Seed(seed), ..swift(3) };
-            setup.options.drift_ppm = number(row[0]) as u32;
-            setup.options.election.max_us = 200_000;
+            setup.options.raft.drift_ppm = number(row[0]) as u32;
+            setup.options.raft.election.max_us = 200_000;
             let mut run = with_x(&setup);
             for (server, drift) in [(1, ppm(row[1])), (2, ppm(row[2])), (3, ppm(row[2]))] {
                 if drift != 0 {

@@ -5,13 +5,16 @@ use crate::common::cluster_scenarios;
 
 use cluster_scenarios::*;
 use common::*;
-use wavetank::raft::{ConfigChange, ServerSet, Term, Timer};
+use wavetank::raft::{ConfigChange, Options, ServerSet, Term, Timer};
 use wavetank::sim::{Action, Setup, SimOptions};
 use wavetank::timeline::Run;
 
 /// Returns a cluster in which S1 leads and has committed an entry of its own term.
 fn settled(servers: u8, options: SimOptions) -> Run {
-    let mut run = run_of(&Setup { options: SimOptions { noop: true, ..options }, ..Setup::new(servers, 1) });
+    let mut run = run_of(&Setup {
+        options: SimOptions { raft: Options { noop: true, ..options.raft }, ..options },
+        ..Setup::new(servers, 1)
+    });
     elect(&mut run, 1);
     until(&mut run, 500, "its first entry is committed everywhere", |run| {
         (1..=servers).all(|n| commit(run, n) == 1)
@@ -30,7 +33,13 @@ fn silent(run: &Run, n: u8) -> bool {
 /// and neither learned of the other's term.
 #[test]
 fn the_longer_log_and_the_higher_term_find_together_in_pre_votes() {
-    let setup = Setup { options: SimOptions { pre_vote: true, ..SimOptions::default() }, ..Setup::new(3, 1) };
+    let setup = Setup {
+        options: SimOptions {
+            raft: Options { pre_vote: true, ..Options::default() },
+            ..SimOptions::default()
+        },
+        ..Setup::new(3, 1)
+    };
     let mut run = state_with(&setup, "S1:x5 155 / S2:F5 155 / S3:F7 1");
     until(&mut run, 3000, "S2 leads", |run| leader(run) == Some(s(2)));
     assert!(term(&run, 2) > Term(7));
@@ -43,7 +52,13 @@ fn the_longer_log_and_the_higher_term_find_together_in_pre_votes() {
 /// old: it was out for good.
 #[test]
 fn a_server_with_a_higher_term_is_heard_though_nobody_heeds_its_vote_requests() {
-    let mut run = settled(3, SimOptions { stickiness: true, check_quorum: true, ..SimOptions::default() });
+    let mut run = settled(
+        3,
+        SimOptions {
+            raft: Options { stickiness: true, check_quorum: true, ..Options::default() },
+            ..SimOptions::default()
+        },
+    );
     cut_off(&mut run, set("3"));
     wait(&mut run, 3000);
     let far = term(&run, 3);
@@ -65,7 +80,10 @@ fn followers_that_time_out_together_elect_one_of_themselves() {
     for stickiness in [false, true] {
         let mut run = settled(
             3,
-            SimOptions { pre_vote: true, check_quorum: true, stickiness, ..SimOptions::default() },
+            SimOptions {
+                raft: Options { pre_vote: true, check_quorum: true, stickiness, ..Options::default() },
+                ..SimOptions::default()
+            },
         );
         cut_off(&mut run, set("1"));
         for n in [2, 3] {
@@ -82,7 +100,10 @@ fn followers_that_time_out_together_elect_one_of_themselves() {
 #[test]
 fn with_pre_votes_a_server_that_was_cut_off_comes_back_without_a_stir() {
     for pre_vote in [false, true] {
-        let mut run = settled(3, SimOptions { pre_vote, ..SimOptions::default() });
+        let mut run = settled(
+            3,
+            SimOptions { raft: Options { pre_vote, ..Options::default() }, ..SimOptions::default() },
+        );
         cut_off(&mut run, set("3"));
         wait(&mut run, 5000);
         assert_eq!(term(&run, 3) == Term(1), pre_vote);
@@ -133,7 +154,10 @@ fn of_two_servers_the_one_that_stays_can_go_on_as_soon_as_the_other_is_removed()
 #[test]
 fn a_leader_that_is_to_be_removed_may_be_needed_once_more() {
     for joint in [false, true] {
-        let mut run = settled(2, SimOptions { pre_vote: true, ..SimOptions::default() });
+        let mut run = settled(
+            2,
+            SimOptions { raft: Options { pre_vote: true, ..Options::default() }, ..SimOptions::default() },
+        );
         if joint {
             let change = ConfigChange::Joint { voters: set("2"), learners: set(""), manual: true };
             reconfigure(&mut run, change);
@@ -193,7 +217,13 @@ fn a_learner_gives_its_vote_to_whoever_takes_it_for_a_voter() {
 #[test]
 fn a_cluster_goes_on_without_the_leader_that_has_removed_itself() {
     for pre_vote in [false, true] {
-        let mut run = settled(3, SimOptions { pre_vote, stickiness: pre_vote, ..SimOptions::default() });
+        let mut run = settled(
+            3,
+            SimOptions {
+                raft: Options { pre_vote, stickiness: pre_vote, ..Options::default() },
+                ..SimOptions::default()
+            },
+        );
         reconfigure(&mut run, ConfigChange::Remove(s(1)));
         until(&mut run, 2000, "another leads", |run| leader_of(run, set("23")).is_some());
         assert!(silent(&run, 1));
@@ -210,7 +240,13 @@ fn a_cluster_goes_on_without_the_leader_that_has_removed_itself() {
 /// added back as a learner, its term deposed one leader after another.
 #[test]
 fn a_server_that_was_removed_unawares_comes_back_as_a_learner_at_the_cost_of_one_election() {
-    let mut run = settled(3, SimOptions { stickiness: true, check_quorum: true, ..SimOptions::default() });
+    let mut run = settled(
+        3,
+        SimOptions {
+            raft: Options { stickiness: true, check_quorum: true, ..Options::default() },
+            ..SimOptions::default()
+        },
+    );
     cut_off(&mut run, set("3"));
     reconfigure(&mut run, ConfigChange::Remove(s(3)));
     until(&mut run, 1000, "S3 is removed", |run| all_use_configuration(run, set("12"), "12", ""));
@@ -236,7 +272,13 @@ fn a_server_that_was_removed_unawares_comes_back_as_a_learner_at_the_cost_of_one
 #[test]
 fn a_server_that_is_gone_can_be_done_without_whatever_the_leader_is_sending_it() {
     // A member that needs a snapshot.
-    let mut run = settled(3, SimOptions { snapshot_every: 5, window: 4, ..SimOptions::default() });
+    let mut run = settled(
+        3,
+        SimOptions {
+            raft: Options { snapshot_every: 5, window: 4, ..Options::default() },
+            ..SimOptions::default()
+        },
+    );
     crash(&mut run, 3);
     for _ in 0..10 {
         agree(&mut run, 2);
@@ -246,7 +288,10 @@ fn a_server_that_is_gone_can_be_done_without_whatever_the_leader_is_sending_it()
     until(&mut run, 500, "it is removed", |run| all_use_configuration(run, set("12"), "12", ""));
     agree(&mut run, 2);
     // A newcomer that was to catch up first, and never answers.
-    let mut run = settled(3, SimOptions { catch_up_rounds: 5, ..SimOptions::default() });
+    let mut run = settled(
+        3,
+        SimOptions { raft: Options { catch_up_rounds: 5, ..Options::default() }, ..SimOptions::default() },
+    );
     boot(&mut run, 4);
     crash(&mut run, 4);
     reconfigure(&mut run, ConfigChange::Add(s(4)));

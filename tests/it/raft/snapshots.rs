@@ -477,8 +477,8 @@ fn with_a_window_entries_are_streamed_again_once_the_snapshot_is_there() {
 fn busy(servers: u8) -> Setup {
     let mut setup = Setup::new(servers, 3);
     let options = &mut setup.options;
-    (options.noop, options.snapshot_every, options.snapshot_chunk) = (true, 10, 16);
-    (options.workload_every_us, options.backtracking) = (20_000, Backtracking::ConflictHints);
+    (options.raft.noop, options.raft.snapshot_every, options.raft.snapshot_chunk) = (true, 10, 16);
+    (options.workload_every_us, options.raft.backtracking) = (20_000, Backtracking::ConflictHints);
     setup
 }
 
@@ -527,7 +527,7 @@ fn logs_stay_short_when_snapshots_are_taken_by_length() {
 #[test]
 fn without_that_a_snapshot_is_taken_only_by_hand() {
     let mut setup = busy(3);
-    setup.options.snapshot_every = 0;
+    setup.options.raft.snapshot_every = 0;
     let mut run = Run::new(&setup).unwrap();
     wait(&mut run, 3000);
     assert!(run.world().servers().iter().all(|server| server.node.snapshot().is_none()));
@@ -566,7 +566,7 @@ fn a_server_that_was_down_for_long_gets_a_snapshot_in_pieces_over_a_link_that_lo
     for window in [0, 8] {
         for loss_ppm in [0, 200_000] {
             let mut setup = busy(3);
-            setup.options.window = window;
+            setup.options.raft.window = window;
             let latency = TimerRange { min_us: 1000, max_us: 30_000 };
             let bad = NetworkLinkOptions {
                 latency,
@@ -649,7 +649,7 @@ fn a_server_that_was_never_there_gets_all_from_a_snapshot_the_configuration_too(
 #[test]
 fn a_crash_during_the_write_of_a_snapshot_leaves_the_log_and_after_it_the_snapshot() {
     let mut setup = busy(3);
-    setup.options.snapshot_every = 0;
+    setup.options.raft.snapshot_every = 0;
     setup.options.fsync = TimerRange { min_us: 5000, max_us: 5000 };
     let mut run = Run::new(&setup).unwrap();
     wait(&mut run, 3000);

@@ -26,10 +26,13 @@ fn checked() -> Options {
 /// Returns options that protect a healthy leader from disruption.
 fn guarded() -> wavetank::sim::SimOptions {
     wavetank::sim::SimOptions {
-        noop: true,
-        pre_vote: true,
-        check_quorum: true,
-        stickiness: true,
+        raft: Options {
+            noop: true,
+            pre_vote: true,
+            check_quorum: true,
+            stickiness: true,
+            ..Options::default()
+        },
         ..Default::default()
     }
 }
@@ -294,8 +297,10 @@ fn a_joint_change_without_new_voters_waits_for_nobody() {
 
 #[test]
 fn a_catch_up_whose_last_round_is_too_long_is_aborted_and_an_event_says_so() {
-    let options =
-        wavetank::sim::SimOptions { noop: true, catch_up_rounds: 2, ..wavetank::sim::SimOptions::default() };
+    let options = wavetank::sim::SimOptions {
+        raft: Options { noop: true, catch_up_rounds: 2, ..wavetank::sim::SimOptions::default().raft },
+        ..wavetank::sim::SimOptions::default()
+    };
     let mut run = Run::new(&Setup { options, ..Setup::new(3, 5) }).unwrap();
     act(&mut run, Action::Boot { server: s(4) });
     until(&mut run, 5000, "a leader", |run| leader(run).is_some());
@@ -345,7 +350,10 @@ fn a_read_after_the_no_op_was_switched_on_is_answered_and_breaks_nothing() {
     let mut run = cluster(3, 2);
     until(&mut run, 5000, "a leader", |run| leader(run).is_some());
     wait(&mut run, 300);
-    let options = wavetank::sim::SimOptions { noop: true, ..run.world().options().clone() };
+    let options = wavetank::sim::SimOptions {
+        raft: Options { noop: true, ..run.world().options().raft },
+        ..run.world().options().clone()
+    };
     act(&mut run, Action::SetOptions { options: options.into() });
     for _ in 0..3 {
         let op = Op::Get { key: "x".into() };
@@ -361,7 +369,8 @@ fn a_read_after_the_no_op_was_switched_on_is_answered_and_breaks_nothing() {
 #[test]
 fn a_clock_that_runs_fast_makes_no_timer_take_no_time() {
     let election = TimerRange { min_us: 1, max_us: 9 };
-    let options = wavetank::sim::SimOptions { election, ..Default::default() };
+    let options =
+        wavetank::sim::SimOptions { raft: Options { election, ..Options::default() }, ..Default::default() };
     let mut run = Run::new(&Setup { options, ..Setup::new(3, 1) }).unwrap();
     act(&mut run, Action::SetClock { server: s(1), ppm: 9_000_000 });
     for _ in 0..5000 {
@@ -373,7 +382,7 @@ fn a_clock_that_runs_fast_makes_no_timer_take_no_time() {
 #[test]
 fn an_election_timeout_under_a_millisecond_can_not_be_set_any_more_but_a_recording_with_one_opens() {
     let short = |min_us| wavetank::sim::SimOptions {
-        election: TimerRange { min_us, max_us: 9000 },
+        raft: Options { election: TimerRange { min_us, max_us: 9000 }, ..Options::default() },
         ..Default::default()
     };
     let recording = Run::new(&Setup { options: short(1), ..Setup::new(3, 1) }).unwrap().recording();
@@ -406,7 +415,10 @@ fn a_server_that_may_not_start_an_election_forgets_a_silent_leader() {
 #[test]
 fn a_client_that_is_sent_round_by_removed_servers_comes_to_the_leader() {
     let mut run = Run::new(&Setup {
-        options: wavetank::sim::SimOptions { noop: true, ..Default::default() },
+        options: wavetank::sim::SimOptions {
+            raft: Options { noop: true, ..Options::default() },
+            ..Default::default()
+        },
         ..Setup::new(5, 4)
     })
     .unwrap();
@@ -433,12 +445,12 @@ fn a_client_that_is_sent_round_by_removed_servers_comes_to_the_leader() {
 #[test]
 fn clients_whose_sessions_end_each_other_give_up_in_time() {
     let options = wavetank::sim::SimOptions {
+        raft: Options { noop: true, ..Options::default() },
         sessions: true,
         session_life: 1,
         workload_every_us: 20_000,
         client_attempts: 2,
         client_timeout_us: 300_000,
-        noop: true,
         ..Default::default()
     };
     assert!(options.warnings().iter().any(|warning| warning.contains("Sessions are too short")));
@@ -454,7 +466,10 @@ fn clients_whose_sessions_end_each_other_give_up_in_time() {
 #[test]
 fn options_that_can_block_a_cluster_for_ever_are_warned_of() {
     let warned = |pre_vote, stickiness, check_quorum| {
-        let options = wavetank::sim::SimOptions { pre_vote, stickiness, check_quorum, ..Default::default() };
+        let options = wavetank::sim::SimOptions {
+            raft: Options { pre_vote, stickiness, check_quorum, ..Options::default() },
+            ..Default::default()
+        };
         options.warnings().iter().any(|warning| warning.contains("without CheckQuorum"))
     };
     assert!(warned(true, false, false) && warned(false, true, false) && warned(true, true, false));
@@ -489,7 +504,10 @@ fn a_removed_leader_whose_successor_is_silent_steps_down_after_an_election_timeo
 
 #[test]
 fn the_sentence_says_that_a_removed_leader_transfers_leadership() {
-    let options = wavetank::sim::SimOptions { noop: true, hand_over_on_removal: true, ..Default::default() };
+    let options = wavetank::sim::SimOptions {
+        raft: Options { noop: true, hand_over_on_removal: true, ..Options::default() },
+        ..Default::default()
+    };
     let mut run = Run::new(&Setup { options, ..Setup::new(3, 1) }).unwrap();
     until(&mut run, 5000, "a leader", |run| leader(run).is_some());
     wait(&mut run, 500);
@@ -503,7 +521,10 @@ fn the_sentence_says_that_a_removed_leader_transfers_leadership() {
 
 /// Returns the time without a leader after the leader is removed, in µs.
 fn gap_us(seed: u64, hand_over_on_removal: bool) -> u64 {
-    let options = wavetank::sim::SimOptions { noop: true, hand_over_on_removal, ..Default::default() };
+    let options = wavetank::sim::SimOptions {
+        raft: Options { noop: true, hand_over_on_removal, ..Options::default() },
+        ..Default::default()
+    };
     let mut run = Run::new(&Setup { options, ..Setup::new(5, seed) }).unwrap();
     until(&mut run, 5000, "a leader", |run| leader(run).is_some());
     wait(&mut run, 500);
@@ -560,9 +581,7 @@ fn a_leader_that_loses_its_majority_can_start_an_election() {
         assert_eq!(bench.state(), state);
     }
     let options = wavetank::sim::SimOptions {
-        noop: true,
-        check_quorum: true,
-        stand_after_loss: true,
+        raft: Options { noop: true, check_quorum: true, stand_after_loss: true, ..Options::default() },
         ..Default::default()
     };
     let mut run = Run::new(&Setup { options, ..Setup::new(3, 1) }).unwrap();

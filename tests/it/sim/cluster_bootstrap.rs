@@ -4,17 +4,24 @@ use crate::common;
 
 use common::{any_leader, crash, leader, log, restart, s, wait};
 use wavetank::explain::{EventDescriptionContext, forecast_election, sentence};
-use wavetank::raft::Term;
+use wavetank::raft::{Options, Term};
 use wavetank::sim::{Action, Bootstrap, ScheduledFaultKind, Setup, SimOptions};
 use wavetank::timeline::Run;
 
 fn cluster(options: SimOptions, seed: u64) -> Run {
-    Run::new(&Setup { options: SimOptions { noop: true, ..options }, ..Setup::new(3, seed) }).unwrap()
+    Run::new(&Setup {
+        options: SimOptions { raft: Options { noop: true, ..options.raft }, ..options },
+        ..Setup::new(3, seed)
+    })
+    .unwrap()
 }
 
 /// A new cluster that needs every vote, after one of its servers has been down for a while.
 fn waiting(ms: u64) -> Run {
-    let mut run = cluster(SimOptions { unanimous_start: true, ..SimOptions::default() }, 1);
+    let mut run = cluster(
+        SimOptions { raft: Options { unanimous_start: true, ..Options::default() }, ..SimOptions::default() },
+        1,
+    );
     crash(&mut run, 3);
     wait(&mut run, ms);
     run

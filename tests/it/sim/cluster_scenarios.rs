@@ -241,7 +241,7 @@ const FIGURE_7: &str = "S1:L8 1114455666 c9 / S2:F7 111445566 / S3:F4 1114 / S4:
 /// Returns at how many indexes each follower refused S1's entries before its log was repaired.
 fn repair_figure_7(backtracking: Backtracking) -> Vec<usize> {
     let mut setup = Setup::new(7, 1);
-    setup.options.backtracking = backtracking;
+    setup.options.raft.backtracking = backtracking;
     let mut run = state_with(&setup, FIGURE_7);
     propose(&mut run, 1, "8");
     let repaired = |run: &Run| (2..=7).all(|n| log(run, n) == "11144556668" && commit(run, n) == 11);
@@ -365,7 +365,7 @@ fn figure_8_with_an_entry_of_its_own_term_on_a_majority_it_is_committed_and_safe
 fn a_noop_commits_what_earlier_leaders_left() {
     for noop in [false, true] {
         let mut setup = Setup::new(3, 5);
-        setup.options.noop = noop;
+        setup.options.raft.noop = noop;
         let mut run = state_with(&setup, "S1 12 / S2 12 / S3 12");
         elect(&mut run, 1);
         wait(&mut run, 1000);
@@ -677,7 +677,7 @@ fn an_action_that_misses_is_an_event_that_says_so_and_changes_nothing() {
     let timer = Timer::Election;
     let long = "x".repeat(5000);
     let mut options = Setup::new(3, 1).options;
-    options.heartbeat_us = 0;
+    options.raft.heartbeat_us = 0;
     let misses = [
         (Action::Crash { server: nine }, "there is no S9; the servers are S1 to S3"),
         (Action::Crash { server: two }, "S2 has already crashed"),

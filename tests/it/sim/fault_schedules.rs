@@ -7,7 +7,7 @@ use std::sync::Arc;
 use wavetank::check::Property;
 use wavetank::explain::{EventDescriptionContext, sentence};
 use wavetank::kv::Op;
-use wavetank::raft::{ReadMode, Rule, Rules, ServerId};
+use wavetank::raft::{Options, ReadMode, Rule, Rules, ServerId};
 use wavetank::sim::{
     Action, Event, EventId, EventKind, LinkPreset, ScheduledFaultKind, Setup, SimOptions, Workload,
 };
@@ -517,7 +517,11 @@ fn a_background_client_that_gets_a_wrong_reply_is_noticed() {
     let mode = Some(ReadMode::ReadIndex);
     let workload = Workload { clients: 5, reads_ppm: 950_000, keys: 2, mode, ..Workload::default() };
     let lied_to = |seed| {
-        let options = SimOptions { sessions: true, noop: true, ..SimOptions::default() };
+        let options = SimOptions {
+            raft: Options { noop: true, ..Options::default() },
+            sessions: true,
+            ..SimOptions::default()
+        };
         let mut run = Run::new(&Setup { rules_off, options, ..Setup::new(5, seed) }).unwrap();
         run.run_until(S);
         act(&mut run, Action::Workload(workload));

@@ -400,7 +400,7 @@ fn who_can_win_is_decided_by_the_rules_in_force() {
 #[test]
 fn a_timed_run_is_a_scene_with_servers_that_ask_before_they_start_an_election_and_with_snapshots() {
     let mut setup = Setup::new(5, 3);
-    setup.options.pre_vote = true;
+    setup.options.raft.pre_vote = true;
     let mut run = Run::new(&Setup { servers: 3, ..setup.clone() }).unwrap();
     run.act(Action::Crash { server: ServerId::first(3).next().unwrap() }).unwrap();
     let can_win = goal("count(s: canWin(s)) = 2");

@@ -6,7 +6,7 @@ use crate::common;
 use common::*;
 use wavetank::check::{Property, Violation};
 use wavetank::kv::Op;
-use wavetank::raft::{ConfigChange, ReadMode, Rule, Rules, ServerSet, Timer, TimerRange};
+use wavetank::raft::{ConfigChange, Options, ReadMode, Rule, Rules, ServerSet, Timer, TimerRange};
 use wavetank::sim::{Action, NetworkLinkOptions, Setup, SimOptions};
 use wavetank::timeline::{Recording, Run, StartState};
 
@@ -71,7 +71,7 @@ fn a_voter_that_is_heard_and_hears_nobody_is_held_back_by_pre_vote_and_without_i
         text.contains("prevented S1 and S2 from electing a stable leader, yet the term keeps rising"),
         "{text}"
     );
-    let run = with_options(Rule::PreVote, |options| options.pre_vote = false);
+    let run = with_options(Rule::PreVote, |options| options.raft.pre_vote = false);
     assert!(term(&run, 1).0 > 50, "one election follows the other");
     assert_eq!(liveness(&run), None);
 }
@@ -83,7 +83,7 @@ fn a_leader_without_a_majority_steps_down_by_its_check_and_without_it_nothing_is
         text.contains("S2 and S3 from electing a leader, yet there is no working leader in term 2"),
         "{text}"
     );
-    let run = with_options(Rule::CheckQuorum, |options| options.check_quorum = false);
+    let run = with_options(Rule::CheckQuorum, |options| options.raft.check_quorum = false);
     assert!(server(&run, 1).node.is_leader() && commit(&run, 2) == 0, "nothing goes on");
     assert_eq!(liveness(&run), None);
 }
@@ -95,7 +95,7 @@ fn a_server_that_was_removed_is_ignored_by_stickiness_and_without_it_nothing_is_
         text.contains("S1, S2 and S3 from electing a stable leader, yet the term keeps rising"),
         "{text}"
     );
-    let run = with_options(Rule::Stickiness, |options| options.stickiness = false);
+    let run = with_options(Rule::Stickiness, |options| options.raft.stickiness = false);
     assert!(term(&run, 1).0 > 50, "one election follows the other");
     assert_eq!(liveness(&run), None);
 }
@@ -191,7 +191,7 @@ fn one_bad_link_a_slow_disk_and_timeouts_that_are_too_close_are_in_the_way_as_we
         }),
         ("timeouts that hardly differ", {
             let election = TimerRange { min_us: 290_000, max_us: 300_000 };
-            without_chance(|o| o.election = election, nothing)
+            without_chance(|o| o.raft.election = election, nothing)
         }),
     ];
     for (what, run) in runs {
@@ -203,7 +203,7 @@ fn one_bad_link_a_slow_disk_and_timeouts_that_are_too_close_are_in_the_way_as_we
 fn what_began_under_other_options_takes_its_time() {
     let minute = TimerRange { min_us: 60_000_000, max_us: 61_000_000 };
     let patient = SimOptions { client_attempts: 1000, ..SimOptions::default() };
-    let options = SimOptions { election: minute, ..patient };
+    let options = SimOptions { raft: Options { election: minute, ..patient.raft }, ..patient };
     let mut run = state_with(&Setup { options, ..Setup::new(3, 1) }, "S1:F1 1 / S2:F1 1 / S3:F1 1");
     act(&mut run, Action::SetOptions { options: patient.into() });
     submit(&mut run, put("x", "1"));
@@ -225,7 +225,16 @@ fn without_an_entry_of_its_own_term_a_leader_commits_nothing_and_answers_no_such
 #[test]
 fn a_leader_from_before_the_no_op_was_switched_on_owes_no_such_read_either() {
     let mut run = state(LED);
-    act(&mut run, Action::SetOptions { options: SimOptions { noop: true, ..SimOptions::default() }.into() });
+    act(
+        &mut run,
+        Action::SetOptions {
+            options: SimOptions {
+                raft: Options { noop: true, ..Options::default() },
+                ..SimOptions::default()
+            }
+            .into(),
+        },
+    );
     for _ in 0..6 {
         let get = Op::Get { key: "x".into() };
         act(&mut run, Action::Submit { op: get, to: None, mode: Some(ReadMode::ReadIndex), client: None });
@@ -233,7 +242,11 @@ fn a_leader_from_before_the_no_op_was_switched_on_owes_no_such_read_either() {
     }
     assert_eq!(liveness(&run), None);
     // Nor is there a violation if the no-op was on from the start.
-    let options = SimOptions { noop: true, client_attempts: 1000, ..SimOptions::default() };
+    let options = SimOptions {
+        raft: Options { noop: true, ..Options::default() },
+        client_attempts: 1000,
+        ..SimOptions::default()
+    };
     let mut run = state_with(&Setup { options, ..Setup::new(3, 1) }, LED);
     let get = Op::Get { key: "x".into() };
     act(&mut run, Action::Submit { op: get, to: None, mode: Some(ReadMode::Lease), client: None });
@@ -248,7 +261,11 @@ fn a_server_that_has_forgotten_in_a_crash_that_it_was_removed_needs_stickiness_t
         ..NetworkLinkOptions::default()
     };
     for stickiness in [false, true] {
-        let options = SimOptions { stickiness, link: far, noop: true, ..SimOptions::default() };
+        let options = SimOptions {
+            raft: Options { stickiness, noop: true, ..Options::default() },
+            link: far,
+            ..SimOptions::default()
+        };
         let setup = without(&Setup { options, ..Setup::new(3, 1) }, &[Rule::Stickiness]);
         let mut run = state_with(&setup, LED);
         submit(&mut run, put("x", "1"));
@@ -272,7 +289,8 @@ fn a_server_that_has_forgotten_in_a_crash_that_it_was_removed_needs_stickiness_t
 /// Applies `script` to five servers, and runs for thirty seconds without randomised timeouts.
 fn five(ignoring: bool, script: impl Fn(&mut Run)) -> Run {
     let mut options = SimOptions::default();
-    (options.pre_vote, options.check_quorum, options.stickiness) = (ignoring, ignoring, ignoring);
+    (options.raft.pre_vote, options.raft.check_quorum, options.raft.stickiness) =
+        (ignoring, ignoring, ignoring);
     let setup = without(&Setup { options, ..Setup::new(5, 1) }, &[Rule::RandomisedTimeouts]);
     let start = "S1:F1 1 / S2:F1 1 / S3:F1 1 / S4:F1 1 / S5:F1 1";
     let mut run = Run::from_start(&setup, StartState::State(start.into())).unwrap();
@@ -372,7 +390,7 @@ fn a_client_that_is_sent_to_and_fro_by_servers_that_are_cut_off_is_guaranteed_no
     let options = SimOptions { client_attempts: 1000, ..SimOptions::default() };
     let five = "S1:L2 2 / S2:F2 2 / S3:F2 2 / S4:F2 2 / S5:F2 2";
     for check_quorum in [false, true] {
-        let options = SimOptions { check_quorum, ..options.clone() };
+        let options = SimOptions { raft: Options { check_quorum, ..options.raft }, ..options.clone() };
         let mut run = state_with(&Setup { options, ..Setup::new(5, 1) }, five);
         act(&mut run, groups("12 345"));
         wait(&mut run, 5000);
@@ -437,10 +455,9 @@ fn a_cluster_that_changes_all_the_time_is_well() {
     };
     for seed in 1..4 {
         let options = SimOptions {
-            noop: true,
+            raft: Options { noop: true, snapshot_every: 20, ..Options::default() },
             link,
             workload_every_us: 100_000,
-            snapshot_every: 20,
             ..SimOptions::default()
         };
         let mut run = state_with(&Setup { options, ..Setup::new(3, seed) }, LED);

@@ -1,6 +1,6 @@
 //! The presets of the options, and the table by which options are set by name.
 
-use wavetank::raft::TimerRange;
+use wavetank::raft::{Options, TimerRange};
 use wavetank::sim::options::presets::{PRESETS, describe_model, preset};
 use wavetank::sim::options::{OptionFieldAccessor, rows, short};
 use wavetank::sim::{Action, ScheduledFaultKind, Setup, SimOptions};
@@ -21,8 +21,8 @@ fn every_preset_can_be_had_and_draws_no_warning_but_one() {
 #[test]
 fn etcd_3_4_differs_from_3_5_only_in_pre_vote() {
     let [old, new] = ["etcd-3-4", "etcd"].map(|name| preset(name, &SimOptions::default()).unwrap());
-    assert!(new.pre_vote);
-    assert_eq!(old, SimOptions { pre_vote: false, ..new });
+    assert!(new.raft.pre_vote);
+    assert_eq!(old, SimOptions { raft: Options { pre_vote: false, ..new.raft }, ..new });
 }
 
 #[test]
@@ -30,7 +30,10 @@ fn vault_and_consul_wait_five_times_as_long_as_their_library() {
     let library = preset("hashicorp", &SimOptions::default()).unwrap();
     let election = TimerRange { min_us: 5_000_000, max_us: 10_000_000 };
     for name in ["vault", "consul"] {
-        assert_eq!(preset(name, &SimOptions::default()), Some(SimOptions { election, ..library.clone() }));
+        assert_eq!(
+            preset(name, &SimOptions::default()),
+            Some(SimOptions { raft: Options { election, ..library.raft }, ..library.clone() })
+        );
         assert!(describe_model(name).unwrap().to_string().contains("steps down after 2.5 s"), "{name}");
     }
 }
@@ -38,7 +41,7 @@ fn vault_and_consul_wait_five_times_as_long_as_their_library() {
 #[test]
 fn an_openraft_follower_waits_for_the_lease_and_then_for_its_timeout() {
     let options = preset("openraft", &SimOptions::default()).unwrap();
-    assert_eq!(options.election, TimerRange { min_us: 450_000, max_us: 600_000 });
+    assert_eq!(options.raft.election, TimerRange { min_us: 450_000, max_us: 600_000 });
 }
 
 /// Release 0.7.0 saved this run under `--preset vault`, when that preset had the library's timings.
@@ -98,11 +101,11 @@ fn every_option_survives_the_address_whatever_its_value() {
         row.set(&mut copy, &row.get(&other)).unwrap();
     }
     assert_eq!(copy, other);
-    // Catch an option that is missing from the table. `link` is one field but four rows.
-    let fields = format!("{other:#?}");
+    // Catch an option that is missing from the table. `link` is one field but four rows, and `raft` is none.
+    let fields = format!("{other:#?}\n{:#?}", other.raft);
     let is_field =
         |line: &&str| line.strip_prefix("    ").is_some_and(|line| line.starts_with(char::is_lowercase));
-    assert_eq!(rows().count(), fields.lines().filter(is_field).count() + 3);
+    assert_eq!(rows().count(), fields.lines().filter(is_field).count() + 3 - 1);
 }
 
 #[test]

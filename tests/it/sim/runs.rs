@@ -474,7 +474,7 @@ mod slow {
     fn a_recording_with_too_many_events_is_refused() {
         let mut busy = twenty_actions().recording();
         busy.setup = Setup::new(9, 1);
-        busy.setup.options.heartbeat_us = 100;
+        busy.setup.options.raft.heartbeat_us = 100;
         busy.actions.clear();
         busy.end.at_us = 7_200_000_000;
         assert_eq!(Recording::from_json(&busy.to_json()).is_err(), busy.check().is_err());
@@ -503,7 +503,7 @@ proptest! {
         if let Ok(text) = String::from_utf8(bytes)
             && let Ok(recording) = Recording::from_json(&text)
             && recording.end.at_us < 60_000_000
-            && recording.setup.options.heartbeat_us >= 5000
+            && recording.setup.options.raft.heartbeat_us >= 5000
         {
             match Run::replay(&recording) {
                 Ok(run) => prop_assert_eq!(run.violations(), []),

@@ -216,7 +216,7 @@ fn two_deposed_leaders_come_back_one_after_the_other_and_follow() {
 /// refused entries after the network healed.
 fn back_up(backtracking: Backtracking) -> Vec<usize> {
     let mut setup = Setup::new(5, 12);
-    setup.options.backtracking = backtracking;
+    setup.options.raft.backtracking = backtracking;
     let mut run = run_of(&setup);
     let all = ServerSet::first(5);
     let first = await_leader(&mut run, all);
@@ -424,7 +424,7 @@ fn figure_8_with_messages_that_are_late_lost_and_out_of_order() {
     for seed in 0..5 {
         let mut setup = Setup::new(5, seed);
         setup.options.link.loss_ppm = 100_000;
-        setup.options.backtracking = Backtracking::ConflictHints;
+        setup.options.raft.backtracking = Backtracking::ConflictHints;
         let mut run = run_of(&setup);
         run.keep_events(1000);
         let mut dice = TestRng::new(100 + seed);

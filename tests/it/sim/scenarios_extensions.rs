@@ -8,19 +8,24 @@ use crate::common::cluster_scenarios;
 
 use cluster_scenarios::*;
 use common::*;
-use wavetank::raft::{ConfigChange, Message, MessageBody, Rule, ServerSet, Term, Timer};
+use wavetank::raft::{ConfigChange, Message, MessageBody, Options, Rule, ServerSet, Term, Timer};
 use wavetank::sim::{Action, Setup, SimOptions};
 use wavetank::timeline::Run;
 
 fn cluster_with(servers: u8, seed: u64, options: SimOptions) -> Run {
-    let mut run =
-        run_of(&Setup { options: SimOptions { noop: true, ..options }, ..Setup::new(servers, seed) });
+    let mut run = run_of(&Setup {
+        options: SimOptions { raft: Options { noop: true, ..options.raft }, ..options },
+        ..Setup::new(servers, seed)
+    });
     run.keep_events(1_000_000);
     run
 }
 
 fn cautious() -> SimOptions {
-    SimOptions { pre_vote: true, check_quorum: true, stickiness: true, ..SimOptions::default() }
+    SimOptions {
+        raft: Options { pre_vote: true, check_quorum: true, stickiness: true, ..Options::default() },
+        ..SimOptions::default()
+    }
 }
 
 // Combinations of options.
@@ -72,8 +77,14 @@ fn with_pre_votes_a_majority_that_has_given_up_a_leader_replaces_it() {
 #[test]
 fn a_leader_that_hears_no_majority_gives_up_though_nobody_else_can_be_elected() {
     for check_quorum in [false, true] {
-        let mut run =
-            cluster_with(5, 2, SimOptions { check_quorum, pre_vote: true, ..SimOptions::default() });
+        let mut run = cluster_with(
+            5,
+            2,
+            SimOptions {
+                raft: Options { check_quorum, pre_vote: true, ..Options::default() },
+                ..SimOptions::default()
+            },
+        );
         elect(&mut run, 1);
         wait(&mut run, 200);
         cut_off(&mut run, set("345"));
@@ -116,7 +127,11 @@ fn in_a_joint_configuration_it_takes_both_majorities_to_commit_and_to_elect() {
 #[test]
 fn a_leader_is_replaced_by_a_newcomer_that_leads_already_in_the_joint_configuration() {
     for snapshot_every in [0, 5] {
-        let mut run = cluster_with(3, 3, SimOptions { snapshot_every, ..cautious() });
+        let mut run = cluster_with(
+            3,
+            3,
+            SimOptions { raft: Options { snapshot_every, ..cautious().raft }, ..cautious() },
+        );
         elect(&mut run, 1);
         for _ in 0..10 {
             agree(&mut run, 3);
@@ -284,8 +299,11 @@ fn votes_that_come_after_their_election_elect_nobody() {
 #[test]
 fn leaders_and_others_are_partitioned_off_and_everything_that_was_done_is_there_in_the_end() {
     for (seed, snapshot_every) in [(1, 0), (2, 7), (3, 20)] {
-        let options =
-            SimOptions { snapshot_every, snapshot_chunk: 30, workload_every_us: 50_000, ..cautious() };
+        let options = SimOptions {
+            raft: Options { snapshot_every, snapshot_chunk: 30, ..cautious().raft },
+            workload_every_us: 50_000,
+            ..cautious()
+        };
         let mut run = cluster_with(5, seed, options);
         let all = ServerSet::first(5);
         let mut dice = TestRng::new(seed);
@@ -316,7 +334,11 @@ fn leaders_and_others_are_partitioned_off_and_everything_that_was_done_is_there_
 // Members that come and go, while clients are served.
 
 fn busy() -> SimOptions {
-    SimOptions { workload_every_us: 20_000, catch_up_rounds: 5, snapshot_every: 25, ..cautious() }
+    SimOptions {
+        raft: Options { catch_up_rounds: 5, snapshot_every: 25, ..cautious().raft },
+        workload_every_us: 20_000,
+        ..cautious()
+    }
 }
 
 #[test]
@@ -384,7 +406,7 @@ fn leaders_remove_themselves_one_after_the_other() {
 
 #[test]
 fn a_server_is_removed_while_it_is_partitioned_off_and_disturbs_nobody_when_it_is_back() {
-    for options in [busy(), SimOptions { pre_vote: false, ..busy() }] {
+    for options in [busy(), SimOptions { raft: Options { pre_vote: false, ..busy().raft }, ..busy() }] {
         let mut run = cluster_with(5, 4, options);
         elect(&mut run, 1);
         wait(&mut run, 1000);
@@ -406,12 +428,15 @@ fn a_server_is_removed_while_it_is_partitioned_off_and_disturbs_nobody_when_it_i
 fn members_in_a_fault_run(seed: u64) {
     let mut dice = TestRng::new(seed);
     let options = SimOptions {
-        lease: dice.one_in(3),
-        window: dice.pick(&[0, 1, 3, 16]),
-        max_entries: dice.pick(&[1, 4, 64]),
-        snapshot_every: dice.pick(&[0, 3, 10]),
-        snapshot_chunk: dice.pick(&[0, 13, 60]),
-        catch_up_rounds: dice.pick(&[0, 2, 5]),
+        raft: Options {
+            lease: dice.one_in(3),
+            window: dice.pick(&[0, 1, 3, 16]),
+            max_entries: dice.pick(&[1, 4, 64]),
+            snapshot_every: dice.pick(&[0, 3, 10]),
+            snapshot_chunk: dice.pick(&[0, 13, 60]),
+            catch_up_rounds: dice.pick(&[0, 2, 5]),
+            ..cautious().raft
+        },
         ..cautious()
     };
     let mut run = cluster_with(3, seed, options);

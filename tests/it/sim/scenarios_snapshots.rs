@@ -7,7 +7,7 @@ use crate::common::cluster_scenarios;
 use cluster_scenarios::*;
 use common::*;
 use wavetank::kv::{KvOutput, Op};
-use wavetank::raft::{Message, MessageBody, ServerSet, TimerRange};
+use wavetank::raft::{Message, MessageBody, Options, ServerSet, TimerRange};
 use wavetank::sim::{
     Action, EventKind, NetworkLinkOptions, PacketContent, RequestOutcome, Setup, SimOptions,
 };
@@ -17,7 +17,10 @@ use wavetank::timeline::Run;
 const EVERY: u64 = 10;
 
 fn options() -> SimOptions {
-    SimOptions { snapshot_every: EVERY as u32, noop: true, ..SimOptions::default() }
+    SimOptions {
+        raft: Options { snapshot_every: EVERY as u32, noop: true, ..Options::default() },
+        ..SimOptions::default()
+    }
 }
 
 fn cluster_with(servers: u8, seed: u64, options: SimOptions) -> Run {
@@ -67,7 +70,7 @@ struct SnapshotFaults {
 
 fn snapshots_under(trouble: SnapshotFaults, seed: u64) {
     let SnapshotFaults { cut_off: cuts, crash: crashes, bad_links, chunk } = trouble;
-    let mut options = SimOptions { snapshot_chunk: chunk, ..options() };
+    let mut options = SimOptions { raft: Options { snapshot_chunk: chunk, ..options().raft }, ..options() };
     if bad_links {
         let latency = TimerRange { min_us: 0, max_us: 27_000 };
         options.link = NetworkLinkOptions {
@@ -175,7 +178,8 @@ fn a_server_that_has_come_up_from_a_snapshot_keeps_it_until_it_has_another() {
 #[test]
 fn a_follower_that_slept_through_a_snapshot_or_two_comes_back_to_the_log() {
     for window in [0, 4] {
-        let mut run = cluster_with(3, 8, SimOptions { window, ..options() });
+        let mut run =
+            cluster_with(3, 8, SimOptions { raft: Options { window, ..options().raft }, ..options() });
         agree(&mut run, 3);
         let leader = await_leader(&mut run, ServerSet::first(3));
         let sleeper = list(ServerSet::first(3).minus(only(leader)))[0];
@@ -198,7 +202,11 @@ fn a_follower_that_slept_through_a_snapshot_or_two_comes_back_to_the_log() {
 
 #[test]
 fn snapshots_by_hand_at_any_moment_harm_nobody() {
-    let mut run = cluster_with(3, 9, SimOptions { snapshot_chunk: 10, ..SimOptions::default() });
+    let mut run = cluster_with(
+        3,
+        9,
+        SimOptions { raft: Options { snapshot_chunk: 10, ..Options::default() }, ..SimOptions::default() },
+    );
     let mut dice = TestRng::new(9);
     let all = ServerSet::first(3);
     for round in 0..100 {

@@ -13,7 +13,7 @@ use wavetank::timeline::Run;
 fn setup(sessions: bool) -> Setup {
     let mut setup = Setup::new(3, 2);
     setup.options.sessions = sessions;
-    setup.options.noop = true;
+    setup.options.raft.noop = true;
     setup
 }
 
@@ -286,8 +286,8 @@ fn through_crashes_and_bad_links_every_command_counts_once() {
     for seed in 0..20 {
         let mut setup = setup(true);
         setup.seed = wavetank::sim::Seed(seed);
-        setup.options.snapshot_every = 4;
-        setup.options.snapshot_chunk = 50;
+        setup.options.raft.snapshot_every = 4;
+        setup.options.raft.snapshot_chunk = 50;
         setup.options.client_timeout_us = 100_000;
         setup.options.client_attempts = 1000;
         setup.options.link.loss_ppm = 200_000;

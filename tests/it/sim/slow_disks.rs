@@ -185,7 +185,7 @@ fn a_leader_whose_disk_stalls_goes_on_leading_and_does_not_where_it_writes_befor
     // The same with a disk that takes 400 ms for a write.
     for trouble in [stalls(1, 400), takes(1, exactly(400_000))] {
         for (write_before_send, term) in [(false, 1), (true, 2)] {
-            let mut run = led_with(&setup(|options| options.write_before_send = write_before_send));
+            let mut run = led_with(&setup(|options| options.raft.write_before_send = write_before_send));
             act(&mut run, trouble.clone());
             for text in ["a", "b", "c", "d", "e", "f"] {
                 if server(&run, 1).node.is_leader() {
@@ -289,7 +289,8 @@ fn that_the_disk_is_why_elections_fail_is_reported() {
     );
     let warnings = setup(slow(175_000)).options.warnings();
     assert!(matches!(&warnings[..], [_, two] if two.contains("(D3.8)")), "{warnings:?}");
-    let warnings = error_text(|options| (options.write_before_send, options.fsync) = (true, exactly(90_000)));
+    let warnings =
+        error_text(|options| (options.raft.write_before_send, options.fsync) = (true, exactly(90_000)));
     assert!(warnings.iter().any(|one| one.contains("a working leader to step down")), "{warnings:?}");
     let options = SimOptions::default();
     assert_eq!(options.warnings_of_disk(exactly(60_000)), setup(slow(60_000)).options.warnings());

@@ -607,7 +607,7 @@ fn disks_that_lie_and_never_lose_anything_break_nothing_but_the_disk_properties(
     for seed in 0..5 {
         let mut setup = Setup::new(5, seed);
         setup.options.workload_every_us = 50_000;
-        setup.options.snapshot_every = 20;
+        setup.options.raft.snapshot_every = 20;
         let mut run = Run::new(&setup).unwrap();
         for server in run.world().ids().collect::<Vec<_>>() {
             act(&mut run, Action::SetDisk { server, lies: true, fsync: None });

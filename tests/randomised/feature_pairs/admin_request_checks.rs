@@ -31,7 +31,7 @@ fn empty_voter(ObservedEvent { world, event, .. }: ObservedEvent) -> Option<Stri
     let leads = change.before.role == RoleName::Leader && change.after.role == RoleName::Leader;
     let (before, after) = (change.before.configuration, change.after.configuration);
     let new = after.all_voters().minus(before.members());
-    let empty = leads && world.options().catch_up_rounds > 0 && !new.is_empty();
+    let empty = leads && world.options().raft.catch_up_rounds > 0 && !new.is_empty();
     empty.then(|| format!("{new} became voters of {after} without catching up first"))
 }
 

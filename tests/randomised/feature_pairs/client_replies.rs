@@ -31,7 +31,7 @@ impl ClientReplyCheck {
             *heard_us = event.at_us;
         }
         let since_us = (*heard_us).max(past.up_since_us[id.slot()]).max(past.resumed_us[id.slot()]);
-        let within_us = 2 * past.by_slowest_us(world.options().election.max_us) + 1000;
+        let within_us = 2 * past.by_slowest_us(world.options().raft.election.max_us) + 1000;
         let follows = server.node.role().name() == RoleName::Follower && server.is_active();
         let leader = leader.filter(|_| follows && event.at_us > since_us + within_us)?;
         Some(format!("{id} has heard nothing from {leader} since {} ms, and names it", *heard_us / 1000))
@@ -42,7 +42,7 @@ impl ClientReplyCheck {
 fn unanswered(world: &World) -> Option<String> {
     let options = world.options();
     let patience_us = u64::from(options.client_attempts) * options.client_timeout_us;
-    let within_us = patience_us + 2 * options.client_timeout_us + 4 * options.heartbeat_us;
+    let within_us = patience_us + 2 * options.client_timeout_us + 4 * options.raft.heartbeat_us;
     let late = world.clients().iter().find_map(|client| {
         let call = client.call.as_ref()?;
         (world.now_us() > call.called_us + within_us).then_some((client.id, call))

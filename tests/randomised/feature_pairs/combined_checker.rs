@@ -74,7 +74,7 @@ impl EarlierEventFacts {
             candidates: Default::default(),
             terms: Default::default(),
             split_us: 0,
-            drift_ppm: u64::from(world.options().drift_ppm),
+            drift_ppm: u64::from(world.options().raft.drift_ppm),
         }
     }
 
@@ -146,7 +146,7 @@ pub fn is_healthy(world: &World) -> bool {
             || node.commit() < node.log().configuration_index();
         !latest.all_voters().contains(id) && unsure
     };
-    let prevented = options.pre_vote && options.stickiness;
+    let prevented = options.raft.pre_vote && options.raft.stickiness;
     !world.network().any_cut()
         && active(world).filter(known).all(|server| quorum::is_quorum(server.node.configuration(), up))
         && (prevented || !active(world).any(removed))

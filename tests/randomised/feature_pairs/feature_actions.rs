@@ -36,7 +36,7 @@ impl ClusterSeenByLeader {
             leader: node.id(),
             configuration: *node.configuration(),
             all: world.ids().collect(),
-            timeout_us: world.options().election.max_us,
+            timeout_us: world.options().raft.election.max_us,
         })
     }
 

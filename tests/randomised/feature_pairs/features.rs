@@ -3,7 +3,7 @@
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{Rng, SeedableRng};
 use std::fmt;
-use wavetank::raft::{Backtracking, ReadMode, TimerRange};
+use wavetank::raft::{Backtracking, Options, ReadMode, TimerRange};
 use wavetank::sim::{Digest, NetworkLinkOptions, SimOptions, within};
 
 /// The maximum clock drift, in parts per million.
@@ -85,24 +85,24 @@ impl RaftFeature {
     /// leases must allow for.
     fn switch_on(self, options: &mut SimOptions, dice: &mut PortableRng) {
         match self {
-            RaftFeature::PreVote => options.pre_vote = true,
-            RaftFeature::CheckQuorum => options.check_quorum = true,
-            RaftFeature::Stickiness => options.stickiness = true,
-            RaftFeature::Lease => (options.lease, options.reads) = (true, ReadMode::Lease),
+            RaftFeature::PreVote => options.raft.pre_vote = true,
+            RaftFeature::CheckQuorum => options.raft.check_quorum = true,
+            RaftFeature::Stickiness => options.raft.stickiness = true,
+            RaftFeature::Lease => (options.raft.lease, options.reads) = (true, ReadMode::Lease),
             RaftFeature::ReadIndex => options.reads = ReadMode::ReadIndex,
-            RaftFeature::CatchUp => options.catch_up_rounds = dice.pick(&[1, 2, 10]),
+            RaftFeature::CatchUp => options.raft.catch_up_rounds = dice.pick(&[1, 2, 10]),
             RaftFeature::Snapshots => {
-                options.snapshot_every = dice.pick(&[3, 10, 30]);
-                options.snapshot_chunk = dice.pick(&[0, 40]);
+                options.raft.snapshot_every = dice.pick(&[3, 10, 30]);
+                options.raft.snapshot_chunk = dice.pick(&[0, 40]);
             }
             RaftFeature::Sessions => {
                 options.sessions = true;
                 options.session_life = dice.pick(&[0, 0, 1, 3, 20]);
             }
-            RaftFeature::Noop => options.noop = true,
+            RaftFeature::Noop => options.raft.noop = true,
             RaftFeature::Pipelining => {
-                options.window = dice.pick(&[1, 4, 32]);
-                options.max_entries = dice.pick(&[1, 4]);
+                options.raft.window = dice.pick(&[1, 4, 32]);
+                options.raft.max_entries = dice.pick(&[1, 4]);
             }
             RaftFeature::Transfer
             | RaftFeature::Single
@@ -114,10 +114,10 @@ impl RaftFeature {
 
     fn switch_off(self, options: &mut SimOptions) {
         match self {
-            RaftFeature::PreVote => options.pre_vote = false,
-            RaftFeature::CheckQuorum => options.check_quorum = false,
-            RaftFeature::Stickiness => options.stickiness = false,
-            RaftFeature::Noop => options.noop = false,
+            RaftFeature::PreVote => options.raft.pre_vote = false,
+            RaftFeature::CheckQuorum => options.raft.check_quorum = false,
+            RaftFeature::Stickiness => options.raft.stickiness = false,
+            RaftFeature::Noop => options.raft.noop = false,
             // The other features are off unless the combination includes them.
             _ => {}
         }
@@ -214,20 +214,23 @@ pub fn options(cell: FeatureCombination, dice: &mut PortableRng) -> (SimOptions,
 fn merged(feature: RaftFeature, early: &SimOptions, with: &SimOptions) -> SimOptions {
     let mut merged = early.clone();
     match feature {
-        RaftFeature::PreVote => merged.pre_vote = with.pre_vote,
-        RaftFeature::CheckQuorum => merged.check_quorum = with.check_quorum,
-        RaftFeature::Stickiness => merged.stickiness = with.stickiness,
-        RaftFeature::Lease => (merged.lease, merged.reads) = (with.lease, with.reads),
+        RaftFeature::PreVote => merged.raft.pre_vote = with.raft.pre_vote,
+        RaftFeature::CheckQuorum => merged.raft.check_quorum = with.raft.check_quorum,
+        RaftFeature::Stickiness => merged.raft.stickiness = with.raft.stickiness,
+        RaftFeature::Lease => (merged.raft.lease, merged.reads) = (with.raft.lease, with.reads),
         RaftFeature::ReadIndex => merged.reads = with.reads,
-        RaftFeature::CatchUp => merged.catch_up_rounds = with.catch_up_rounds,
+        RaftFeature::CatchUp => merged.raft.catch_up_rounds = with.raft.catch_up_rounds,
         RaftFeature::Snapshots => {
-            (merged.snapshot_every, merged.snapshot_chunk) = (with.snapshot_every, with.snapshot_chunk);
+            (merged.raft.snapshot_every, merged.raft.snapshot_chunk) =
+                (with.raft.snapshot_every, with.raft.snapshot_chunk);
         }
         RaftFeature::Sessions => {
             (merged.sessions, merged.session_life) = (with.sessions, with.session_life);
         }
-        RaftFeature::Noop => merged.noop = with.noop,
-        RaftFeature::Pipelining => (merged.window, merged.max_entries) = (with.window, with.max_entries),
+        RaftFeature::Noop => merged.raft.noop = with.raft.noop,
+        RaftFeature::Pipelining => {
+            (merged.raft.window, merged.raft.max_entries) = (with.raft.window, with.raft.max_entries)
+        }
         RaftFeature::Transfer
         | RaftFeature::Single
         | RaftFeature::Joint
@@ -245,8 +248,6 @@ fn outside_of_the_pair(cell: FeatureCombination, dice: &mut PortableRng) -> SimO
     let keeps = dice.between(1, 8) <= 5;
     let any = |dice: &mut PortableRng| keeps || dice.one_in(3);
     SimOptions {
-        election,
-        heartbeat_us,
         link: NetworkLinkOptions {
             latency: dice.pick(&[ms(1, 2), ms(1, 5), ms(4, 10)]),
             ..NetworkLinkOptions::default()
@@ -255,15 +256,20 @@ fn outside_of_the_pair(cell: FeatureCombination, dice: &mut PortableRng) -> SimO
         client_timeout_us: dice.pick(&[150_000, 300_000]),
         client_attempts: dice.pick(&[3, 6]),
         workload_every_us: dice.pick(&[0, 0, 20_000, 100_000]),
-        backtracking: dice.pick(&[Backtracking::StepByOne, Backtracking::ConflictHints]),
-        write_before_send: dice.one_in(8),
-        noop: !dice.one_in(4),
-        pre_vote: any(dice),
-        check_quorum: any(dice),
-        // Leases are unsafe without stickiness.
-        stickiness: any(dice) || cell.has(RaftFeature::Lease),
-        window: dice.pick(&[0, 0, 0, 8]),
-        drift_ppm: if cell.has(RaftFeature::Drift) { DRIFT_PPM as u32 } else { 0 },
+        raft: Options {
+            election,
+            heartbeat_us,
+            backtracking: dice.pick(&[Backtracking::StepByOne, Backtracking::ConflictHints]),
+            write_before_send: dice.one_in(8),
+            noop: !dice.one_in(4),
+            pre_vote: any(dice),
+            check_quorum: any(dice),
+            // Leases are unsafe without stickiness.
+            stickiness: any(dice) || cell.has(RaftFeature::Lease),
+            window: dice.pick(&[0, 0, 0, 8]),
+            drift_ppm: if cell.has(RaftFeature::Drift) { DRIFT_PPM as u32 } else { 0 },
+            ..Options::default()
+        },
         ..SimOptions::default()
     }
 }

@@ -66,7 +66,7 @@ impl LeaderStabilityCheck {
     pub fn look(&mut self, sight: ObservedEvent) -> Option<String> {
         let (world, event) = (sight.world, sight.event);
         let options = world.options();
-        let kept = options.pre_vote && options.check_quorum && options.stickiness;
+        let kept = options.raft.pre_vote && options.raft.check_quorum && options.raft.stickiness;
         self.kept_since_us = if kept { self.kept_since_us.or(Some(event.at_us)) } else { None };
         for (&id, reign) in &mut self.leaders {
             LeaderStabilityCheck::keep(id, reign, self.kept_since_us, sight);
@@ -183,13 +183,13 @@ impl LeaderStabilityCheck {
     /// elected, steps down when an election timeout has passed (D6.2).
     fn unheard(&mut self, ObservedEvent { world, event, past }: ObservedEvent) -> Option<String> {
         let (options, up) = (world.options(), active_set(world));
-        let within_us =
-            past.by_slowest_us(options.heartbeat_us + options.election.max_us) + past.round_trip_us(options);
+        let within_us = past.by_slowest_us(options.raft.heartbeat_us + options.raft.election.max_us)
+            + past.round_trip_us(options);
         for (&id, reign) in &mut self.leaders {
             // Replies from before a pause still count in the quorum check after it.
             reign.checked |= !up.contains(id);
-            let Some((since_us, mut heard)) = reign.checks.filter(|_| options.check_quorum) else {
-                reign.checks = options.check_quorum.then_some((event.at_us, ServerSet::EMPTY));
+            let Some((since_us, mut heard)) = reign.checks.filter(|_| options.raft.check_quorum) else {
+                reign.checks = options.raft.check_quorum.then_some((event.at_us, ServerSet::EMPTY));
                 continue;
             };
             if reign.checked || event.at_us <= since_us + within_us {
@@ -213,10 +213,10 @@ impl LeaderStabilityCheck {
     /// While it hands leadership over it appends nothing (D3.10).
     fn without_entry(&mut self, ObservedEvent { world, event, past }: ObservedEvent) -> Option<String> {
         let options = world.options();
-        let within_us = past.by_slowest_us(options.heartbeat_us) + 1000;
+        let within_us = past.by_slowest_us(options.raft.heartbeat_us) + 1000;
         self.leaders.iter_mut().find_map(|(&id, reign)| {
             let server = world.server(id)?;
-            let due = options.noop && server.is_active() && server.node.transferring().is_none();
+            let due = options.raft.noop && server.is_active() && server.node.transferring().is_none();
             let since_us = reign.noop_since_us.filter(|_| due);
             reign.noop_since_us = since_us.or_else(|| due.then_some(event.at_us));
             let late = event.at_us > since_us? + within_us;
@@ -230,7 +230,7 @@ impl LeaderStabilityCheck {
 /// timeout, minus the time until the reply is sent.
 fn window_us(world: &World, past: &EarlierEventFacts) -> u64 {
     let options = world.options();
-    past.by_fastest_us(options.election.min_us).saturating_sub(5 * options.fsync.max_us + 1000)
+    past.by_fastest_us(options.raft.election.min_us).saturating_sub(5 * options.fsync.max_us + 1000)
 }
 
 /// Checks that a leader is elected in time whenever an election is possible.
@@ -255,7 +255,7 @@ impl ElectionDeadlineCheck {
             self.premise_count += 1;
             now_us
         });
-        let timeout_us = past.by_slowest_us(options.election.max_us);
+        let timeout_us = past.by_slowest_us(options.raft.election.max_us);
         let slack_us = 2 * past.round_trip_us(options);
         if now_us > since_us + 5 * timeout_us + slack_us {
             return Some(format!("no server leads since {} ms, five election timeouts", since_us / 1000));

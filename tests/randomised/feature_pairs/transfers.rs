@@ -60,7 +60,7 @@ impl LeadershipTransferCheck {
 
 /// Returns the time allowed from TimeoutNow to a new leader: three messages and their disk writes.
 fn within_us(options: &SimOptions, past: &EarlierEventFacts, lost: bool) -> u64 {
-    let again_us = past.by_slowest_us(options.heartbeat_us) + options.link.latency.max_us;
+    let again_us = past.by_slowest_us(options.raft.heartbeat_us) + options.link.latency.max_us;
     3 * options.link.latency.max_us + 10 * options.fsync.max_us + 1000 + if lost { again_us } else { 0 }
 }
 
@@ -95,7 +95,7 @@ impl PendingTransfer {
             self.asked_us = Some(event.at_us);
             return self.is_clear(world);
         }
-        let patience_us = 2 * past.by_slowest_us(world.options().election.max_us);
+        let patience_us = 2 * past.by_slowest_us(world.options().raft.election.max_us);
         event.at_us < self.accepted_us + patience_us && is_healthy(world)
     }
 

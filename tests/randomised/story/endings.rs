@@ -29,8 +29,8 @@ pub fn sample(seed: u64) -> (Setup, Vec<(u64, Action)>) {
     let mut rng = Xoshiro256PlusPlus::seed_from_u64(seed);
     let size = rng.random_range(2..=7);
     let mut setup = Setup::new(size, seed);
-    setup.options.pre_vote = seed.is_multiple_of(5);
-    setup.options.noop = seed.is_multiple_of(7);
+    setup.options.raft.pre_vote = seed.is_multiple_of(5);
+    setup.options.raft.noop = seed.is_multiple_of(7);
 
     let mut at_us = 600_000;
     let mut plan = Vec::new();

@@ -84,7 +84,7 @@ pub fn check_caption(
             ("story-idle", changes.all(|it| state(&it.before) == state(&it.after)))
         } else if text.contains("disk is slow") {
             let write = &world.server(servers_in(text)[0]).unwrap().disk.queue[0];
-            let is_slow = 2 * (write.done_us - write.from_us) >= world.options().election.min_us;
+            let is_slow = 2 * (write.done_us - write.from_us) >= world.options().raft.election.min_us;
             ("story-slow-disk", is_slow && world.leaders().is_empty())
         } else {
             continue;

@@ -33,8 +33,8 @@ impl Cluster {
             wiped: world.servers().iter().filter(|it| it.retired).map(|it| it.node.id()).collect(),
             cuts: Some(*world.network().cuts()),
             loss: TotalLoss::of(world),
-            timeout_us: world.options().election.max_us,
-            may_promote: world.options().catch_up_rounds > 0,
+            timeout_us: world.options().raft.election.max_us,
+            may_promote: world.options().raft.catch_up_rounds > 0,
         }
     }
 
@@ -55,8 +55,8 @@ impl Cluster {
                 cluster.wiped = cluster.wiped.minus(list_wiped(event));
             }
             if let Some(options) = &event.old_options {
-                cluster.timeout_us = options.election.max_us;
-                cluster.may_promote = options.catch_up_rounds > 0;
+                cluster.timeout_us = options.raft.election.max_us;
+                cluster.may_promote = options.raft.catch_up_rounds > 0;
             }
             cluster.loss.undo(event, world);
             if event.id == EventId(0) {
@@ -74,9 +74,9 @@ impl Cluster {
             self.cuts = Some(**cuts);
         }
         if let EventKind::Acted { action: Action::SetOptions { options }, refused: None } = &event.what {
-            self.timeout_us = options.election.max_us;
+            self.timeout_us = options.raft.election.max_us;
             // A catch-up that has begun goes on.
-            self.may_promote |= options.catch_up_rounds > 0;
+            self.may_promote |= options.raft.catch_up_rounds > 0;
         }
         let boots = boots_server(event);
         if boots {

@@ -40,7 +40,7 @@ pub(crate) fn find_slow_disk(world: &World) -> Option<ServerId> {
         server.disk.queue.front().map_or(0, |write| write.done_us.saturating_sub(write.from_us))
     };
     let slow = |server: &&Server| {
-        !server.waiting.is_empty() && write_us(server) >= world.options().election.min_us / 2
+        !server.waiting.is_empty() && write_us(server) >= world.options().raft.election.min_us / 2
     };
     running.find(slow).map(|server| server.node.id())
 }

@@ -158,7 +158,7 @@ fn explain_silent_leader(
     };
 
     let Some(event) = event else {
-        let interval = LocalizedTextArgument::Time(view.world().options().heartbeat_us);
+        let interval = LocalizedTextArgument::Time(view.world().options().raft.heartbeat_us);
         return answer.and(say!("answer-late-heartbeat", leader, interval));
     };
     let at = LocalizedTextArgument::Moment(event.at_us);

@@ -176,7 +176,7 @@ fn explain_election(view: QuestionContext, id: ServerId) -> QuestionAnswer {
     let at = LocalizedTextArgument::Moment(event.at_us);
     let answer = match counted {
         Some((voters, majority)) => {
-            let unanimous = view.world().options().unanimous_start && before.last_index.0 == 0;
+            let unanimous = view.world().options().raft.unanimous_start && before.last_index.0 == 0;
             let every = unanimous && voters == before.configuration.all_voters();
             let (votes, needed) = (voters.len(), describe_needed(&before.configuration, "votes", every));
             say!("answer-elected", server = id, term = after.term, at, voters, votes, majority, needed)
@@ -330,7 +330,7 @@ pub(super) fn explain_term(view: QuestionContext, term: Term) -> QuestionAnswer 
 
     let needed = describe_needed(&candidates[0].configuration, "votes", false);
     let text = say!("answer-no-leader-in-term", term, over = term < newest, needed);
-    let unanimous = view.world().options().unanimous_start.then(|| say!("answer-every-vote"));
+    let unanimous = view.world().options().raft.unanimous_start.then(|| say!("answer-every-vote"));
     let answer =
         QuestionAnswer::new(text).and_some(unanimous).with_figure2_line(Figure2Line::CandidateTimeout);
     let answer = candidates.iter().fold(answer, |answer, it| {

@@ -102,7 +102,7 @@ fn try_overwrite(run: &Run, winner: ServerId, index: Index, term: Term) -> Optio
     let from = run.world().events();
     let mut run = run.clone();
     let options = run.world().options();
-    let patience_us = options.election.max_us;
+    let patience_us = options.raft.election.max_us;
     // One round trip with its disk writes. Waiting longer would let other servers start elections.
     let round_us = 2 * options.link.latency.max_us + 3 * options.fsync.max_us;
 

@@ -26,7 +26,7 @@ pub(super) fn what_if(view: QuestionContext, message: PacketName, fate: WhatIfDe
         return QuestionAnswer::new(say!("answer-not-on-its-way"));
     }
 
-    let timeout_us = world.options().election.max_us;
+    let timeout_us = world.options().raft.election.max_us;
     let until_us = (world.now_us() + TIMEOUTS * timeout_us).min(RUN_US_MAX);
     let mut other = run.clone();
     let action = match fate {
@@ -38,7 +38,7 @@ pub(super) fn what_if(view: QuestionContext, message: PacketName, fate: WhatIfDe
         return QuestionAnswer::new(say!("answer-cannot-try", why = refusal.said()));
     }
     if fate == WhatIfDelivery::Late {
-        other.run_until(world.now_us() + world.options().election.min_us);
+        other.run_until(world.now_us() + world.options().raft.election.min_us);
         // In manual mode no time passes, so the message never arrives.
         let _ = other.act(Action::Release { message });
     }

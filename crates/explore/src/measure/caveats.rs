@@ -110,7 +110,7 @@ fn find_time_limit(curve: &SettingTrialResults) -> Option<ResultCaveat> {
 }
 
 fn has_slow_votes(setting: &TrialSetting) -> bool {
-    setting.options.election.min_us < setting.slowest_round_us()
+    setting.options.raft.election.min_us < setting.slowest_round_us()
 }
 
 fn has_dead_link(setting: &TrialSetting) -> bool {
@@ -118,7 +118,7 @@ fn has_dead_link(setting: &TrialSetting) -> bool {
 }
 
 fn advise_on_limit(setting: &TrialSetting) -> LocalizedText {
-    let TimerRange { min_us, max_us } = setting.options.election;
+    let TimerRange { min_us, max_us } = setting.options.raft.election;
     if setting.options.link.loss_ppm == MILLION {
         say!("measure-advise-loss")
     } else if setting.metric == TrialMetric::Failover && min_us == max_us {
@@ -146,7 +146,7 @@ fn find_missing_agreement(curve: &SettingTrialResults) -> Option<ResultCaveat> {
 fn find_missing_election(curve: &SettingTrialResults) -> Option<ResultCaveat> {
     let count = count_outcomes(curve, |it| it.result == Err(UnfinishedCause::NoElection))?;
     let setting = &curve.setting;
-    let TimerRange { min_us, max_us } = setting.options.election;
+    let TimerRange { min_us, max_us } = setting.options.raft.election;
     let advice = match () {
         () if has_slow_votes(setting) => say!("measure-advise-timeout"),
         () if min_us == max_us => say!("measure-advise-random", timeout = ms_text(min_us)),

@@ -4,7 +4,7 @@ use super::model;
 use super::model_server::{disk_matters, unique_command, waits_for_own_disk};
 use super::step::{RpcToSend, SearchStep, SearchStepGranularity};
 use crate::i18n::say;
-use crate::raft::{Message, MessageBody, Rules, ServerId, Timer, TimerRange};
+use crate::raft::{Message, MessageBody, Options, Rules, ServerId, Timer, TimerRange};
 use crate::sim::{Action, ActionRefusal, Endpoint, PacketContent, PacketName, Server, Setup, SimOptions};
 use crate::timeline::{RecordingError, Run};
 
@@ -12,11 +12,14 @@ use crate::timeline::{RecordingError, Run};
 fn model_sim_options() -> SimOptions {
     let options = model::options();
     SimOptions {
-        election: options.election,
-        heartbeat_us: options.heartbeat_us,
-        noop: options.noop,
-        backtracking: options.backtracking,
-        max_entries: options.max_entries,
+        raft: Options {
+            election: options.election,
+            heartbeat_us: options.heartbeat_us,
+            noop: options.noop,
+            backtracking: options.backtracking,
+            max_entries: options.max_entries,
+            ..Options::default()
+        },
         fsync: TimerRange { min_us: 0, max_us: 0 },
         ..SimOptions::default()
     }
@@ -195,7 +198,10 @@ impl SearchStepReplayer {
                 ..
             }) if self.granularity == SearchStepGranularity::Gesture => {
                 let usual = self.run.world().options().clone();
-                let smaller = SimOptions { max_entries: entries.len() as u32, ..usual.clone() };
+                let smaller = SimOptions {
+                    raft: Options { max_entries: entries.len() as u32, ..usual.raft },
+                    ..usual.clone()
+                };
                 self.act(Action::SetOptions { options: smaller.into() })?;
                 let message = self.send_request(RpcToSend::all(*from, *to))?;
                 self.act(Action::SetOptions { options: usual.into() })?;

@@ -77,7 +77,7 @@ fn simulate_repair(
     let from = leader.server;
     let to = follower.server;
     let mut setup = Setup::new(servers, 1);
-    setup.options.max_entries = setup.options.max_entries.max(leader.entries.len() as u32);
+    setup.options.raft.max_entries = setup.options.raft.max_entries.max(leader.entries.len() as u32);
     let mut run = Run::from_start(&setup, StartState::State(state.into())).ok()?;
     run.act(Action::Manual { on: true }).ok()?;
 

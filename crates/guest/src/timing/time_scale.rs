@@ -2,7 +2,7 @@
 //! test.
 
 use super::unsupported_timeout::{SUPPORTED_TIMEOUTS, UnsupportedTimeout};
-use crate::raft::TimerRange;
+use crate::raft::{Options, TimerRange};
 use crate::sim::{Action, NetworkLinkOptions, SimOptions};
 
 /// The election timeouts of the paper (§5.2).
@@ -80,8 +80,11 @@ impl GuestTimeScale {
 
     pub fn scale_options(self, options: SimOptions) -> SimOptions {
         SimOptions {
-            election: TimerRange { min_us: self.shortest_us, max_us: self.longest_us },
-            heartbeat_us: self.scale_short(options.heartbeat_us),
+            raft: Options {
+                election: TimerRange { min_us: self.shortest_us, max_us: self.longest_us },
+                heartbeat_us: self.scale_short(options.raft.heartbeat_us),
+                ..options.raft
+            },
             link: self.scale_link(options.link),
             fsync: self.short_range(options.fsync),
             client_timeout_us: self.scale_long(options.client_timeout_us),

@@ -65,7 +65,7 @@ fn wait_for_election_end(executor: &mut ConsoleActionExecutor, id: ServerId) {
     let world = executor.run.run().world();
     let options = world.options();
     let round_us = 2 * options.link.latency.max_us + 3 * options.fsync.max_us;
-    let patience_us = round_us.max(options.election.max_us).min(WAIT_US_MAX);
+    let patience_us = round_us.max(options.raft.election.max_us).min(WAIT_US_MAX);
     let until_us = (world.now_us() + patience_us).min(RUN_US_MAX);
     let events = world.events() + EVENTS_MAX;
 

@@ -53,6 +53,6 @@ fn describe_sites(world: &World) -> Vec<ConsoleOutput> {
     let sites = layout.groups().iter().enumerate().map(|(site, servers)| {
         say!("console-site", site = site_letter(site).to_string(), servers = *servers)
     });
-    let warning = layout.warn_of_timeout(world.options().election);
+    let warning = layout.warn_of_timeout(world.options().raft.election);
     sites.chain([layout.describe_round_trips()]).chain(warning).map(text).collect()
 }

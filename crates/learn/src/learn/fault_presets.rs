@@ -147,7 +147,11 @@ mod tests {
 
     #[test]
     fn a_preset_replaces_any_other_and_leaves_the_rest_alone() {
-        let options = SimOptions { pre_vote: true, workload_every_us: 100_000, ..SimOptions::raftscope() };
+        let options = SimOptions {
+            raft: crate::raft::Options { pre_vote: true, ..SimOptions::raftscope().raft },
+            workload_every_us: 100_000,
+            ..SimOptions::raftscope()
+        };
         let mut run = Run::new(&Setup { options: options.clone(), ..Setup::new(5, 1) }).unwrap();
         let own = Action::Schedule { fault: ScheduledFaultKind::Transfer, every_us: 700_000, for_us: None };
         assert_eq!(run.act(own).err(), None);

@@ -47,7 +47,7 @@ fn find_prerequisite(world: &World) -> Option<Prerequisite> {
 /// Runs until a leader can take a change, or until that seems hopeless. Returns what the user should know about it.
 fn prepare(steps: &mut Steps) -> Result<Option<LocalizedText>, ActionRefusal> {
     let start_us = steps.world().now_us();
-    let end_us = (start_us + PATIENCE * steps.world().options().election.max_us).min(RUN_US_MAX);
+    let end_us = (start_us + PATIENCE * steps.world().options().raft.election.max_us).min(RUN_US_MAX);
     let mut note = None;
     while let Some(prerequisite) = find_prerequisite(steps.world()).filter(|_| !steps.world().is_manual()) {
         match prerequisite {

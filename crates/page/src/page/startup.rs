@@ -108,7 +108,7 @@ fn create_run(wanted: &UrlQuery, autosave: &'static dyn Autosave) -> Option<RunS
     if let Some(sites) = &wanted.sites {
         // An invalid setup was reported above.
         let _ = run_store.reset_to(&wanted.setup, wanted.start.clone(), Some(sites));
-        if let Some(warning) = sites.warn_of_timeout(wanted.setup.options.election) {
+        if let Some(warning) = sites.warn_of_timeout(wanted.setup.options.raft.election) {
             run_store.notify(NoticeKind::Note, warning);
         }
     }

@@ -309,7 +309,10 @@ mod tests {
     /// the next second.
     fn found(options: SimOptions, between_servers_us: u64) -> Vec<String> {
         let election = TimerRange { min_us: 60_000_000, max_us: 90_000_000 };
-        let setup = Setup { options: SimOptions { election, ..options }, ..Setup::new(3, 1) };
+        let setup = Setup {
+            options: SimOptions { raft: crate::raft::Options { election, ..options.raft }, ..options },
+            ..Setup::new(3, 1)
+        };
         let states = notation::parse("S1:L2 2 / S2:F2 2 / S3:F2 2").expect("it is shorthand");
         let mut world = World::in_state(&setup, &states).expect("it makes a world");
         let mut hurried = ZeroDeadlineObserver::default();

@@ -18,7 +18,7 @@ use super::rng::{DistributionShape, RandomSamplePurpose, Seed, sample, within};
 use super::setup::Setup;
 use super::world::World;
 use crate::kv::Op;
-use crate::raft::{Backtracking, MAX_SERVERS, ServerId, ServerSet, Timer, TimerRange};
+use crate::raft::{Backtracking, MAX_SERVERS, Options, ServerId, ServerSet, Timer, TimerRange};
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{Rng, SeedableRng};
 use std::ops::Range;
@@ -128,6 +128,7 @@ fn link(dice: &mut FaultRng) -> NetworkLinkOptions {
     }
 }
 
+/// The order of the draws decides which options a seed gives, so it never changes.
 fn options(dice: &mut FaultRng) -> SimOptions {
     let (election, heartbeat_us) = dice.pick(&[
         (range(150_000, 300_000), 50_000),
@@ -137,8 +138,6 @@ fn options(dice: &mut FaultRng) -> SimOptions {
         (range(300_000, 350_000), 100_000),
     ]);
     SimOptions {
-        election,
-        heartbeat_us,
         link: link(dice),
         fsync: dice.pick(&[
             range(0, 0),
@@ -147,9 +146,14 @@ fn options(dice: &mut FaultRng) -> SimOptions {
             range(2000, 30_000),
             range(100, 400_000),
         ]),
-        noop: dice.one_in(2),
-        backtracking: dice.pick(&[Backtracking::StepByOne, Backtracking::ConflictHints]),
-        max_entries: dice.pick(&[1, 2, 8, 64]),
+        raft: Options {
+            election,
+            heartbeat_us,
+            noop: dice.one_in(2),
+            backtracking: dice.pick(&[Backtracking::StepByOne, Backtracking::ConflictHints]),
+            max_entries: dice.pick(&[1, 2, 8, 64]),
+            ..Options::default()
+        },
         client_timeout_us: dice.pick(&[100_000, 600_000, 2_000_000]),
         client_attempts: dice.pick(&[1, 3, 10]),
         workload_every_us: dice.pick(&[0, 50_000, 100_000, 400_000]),

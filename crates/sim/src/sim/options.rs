@@ -3,6 +3,7 @@
 pub mod durations;
 pub mod number_parsing_and_formatting;
 pub mod presets;
+mod stored;
 mod text_conversion;
 
 pub use text_conversion::short;
@@ -22,22 +23,14 @@ const CLIENTS: u32 = 2;
 
 /// Timings, network, disk, clients, and variants of the protocol. Times are in microseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[serde(default, rename_all = "camelCase", deny_unknown_fields)]
+#[serde(from = "stored::StoredOptions", into = "stored::StoredOptions")]
 pub struct SimOptions {
-    /// The range of election timeouts (§5.2, §5.6).
-    pub election: TimerRange,
-    /// The interval between a leader's heartbeats.
-    pub heartbeat_us: u64,
+    /// The settings of every server.
+    pub raft: raft::Options,
     /// The default settings of network links.
     pub link: NetworkLinkOptions,
     /// How long a write to the disk takes.
     pub fsync: TimerRange,
-    /// Whether a leader begins its term with an entry that does nothing (§8).
-    pub noop: bool,
-    /// How a leader finds where a follower's log agrees with its own (§5.3).
-    pub backtracking: Backtracking,
-    /// The most entries in one AppendEntries.
-    pub max_entries: u32,
     /// How long a client waits for an answer before it asks again, elsewhere.
     pub client_timeout_us: u64,
     /// A client gives up after this many times `client_timeout_us`. The outcome is then unknown, unless every
@@ -45,64 +38,16 @@ pub struct SimOptions {
     pub client_attempts: u32,
     /// How often the background client sends a `put`; 0: there is none.
     pub workload_every_us: u64,
-    // The remaining options are not serialised while they have their default.
-    /// How many entries may be under way to a follower (D10.2.2); 0: no pipelining.
-    #[serde(skip_serializing_if = "is_off")]
-    pub window: u32,
-    /// Whether a leader writes to its own disk before it sends (else at the same time, D10.2.1).
-    #[serde(skip_serializing_if = "is_off")]
-    pub write_before_send: bool,
-    /// Whether servers hold a pre-vote before they start an election (D9.6).
-    #[serde(skip_serializing_if = "is_off")]
-    pub pre_vote: bool,
-    /// Whether a leader that hears no majority steps down (D6.2).
-    #[serde(skip_serializing_if = "is_off")]
-    pub check_quorum: bool,
-    /// Whether servers that hear from a leader ignore vote requests (D4.2.3).
-    #[serde(skip_serializing_if = "is_off")]
-    pub stickiness: bool,
-    /// Whether leaders hold leases (D6.4.1).
-    #[serde(skip_serializing_if = "is_off")]
-    pub lease: bool,
-    /// By how much leases allow each clock to run fast or slow, in millionths (D6.4.1).
-    #[serde(skip_serializing_if = "is_off")]
-    pub drift_ppm: u32,
-    /// In at most how many rounds a new server catches up before it votes (D4.2.1); 0: it votes at once.
-    #[serde(skip_serializing_if = "is_off")]
-    pub catch_up_rounds: u32,
-    /// After how many applied entries a server takes a snapshot; 0: only on request. (§7 and D5 count bytes.)
-    #[serde(skip_serializing_if = "is_off")]
-    pub snapshot_every: u32,
-    /// The most bytes of a snapshot in one message (§7); 0: it is sent whole.
-    #[serde(skip_serializing_if = "is_off")]
-    pub snapshot_chunk: u32,
     /// Whether clients open sessions, so that no command is applied twice (D6.3).
-    #[serde(skip_serializing_if = "is_off")]
     pub sessions: bool,
     /// After how many entries without a command of its client a session ends (D6.3); 0: never.
-    #[serde(skip_serializing_if = "is_off")]
     pub session_life: u32,
     /// The default mode for serving reads (D6.4).
-    #[serde(skip_serializing_if = "is_off")]
     pub reads: ReadMode,
-    /// Whether a leader that was removed hands its leadership over before it steps down (D3.10).
-    #[serde(skip_serializing_if = "is_off")]
-    pub hand_over_on_removal: bool,
-    /// Whether a leader that steps down for want of a majority starts an election at once, as OVSDB's do.
-    #[serde(skip_serializing_if = "is_off")]
-    pub stand_after_loss: bool,
-    /// Whether a server that refuses its vote says nothing at all, as OVSDB's and PySyncObj's do.
-    #[serde(skip_serializing_if = "is_off")]
-    pub silent_refusal: bool,
-    /// Whether a candidate whose log is empty needs every vote, as in a new NATS cluster.
-    #[serde(skip_serializing_if = "is_off")]
-    pub unanimous_start: bool,
     /// What the logs begin with. It has no effect on a run that has begun, or that begins in a given state.
-    #[serde(skip_serializing_if = "is_off")]
     pub bootstrap: Bootstrap,
     /// Whether the run is restricted to Figure 2 of the paper, with one entry in an AppendEntries: see
     /// [`SimOptions::paper`].
-    #[serde(skip_serializing_if = "is_off")]
     pub paper: bool,
 }
 
@@ -144,33 +89,15 @@ impl Default for SimOptions {
     /// The paper's election timeouts (§5.2), with the network of RaftScope.
     fn default() -> SimOptions {
         SimOptions {
-            election: ms(150, 300),
-            heartbeat_us: 50_000,
+            raft: raft::Options::default(),
             link: NetworkLinkOptions::default(),
             fsync: TimerRange { min_us: 500, max_us: 1500 },
-            noop: false,
-            backtracking: Backtracking::StepByOne,
-            max_entries: 64,
             client_timeout_us: 600_000,
             client_attempts: 10,
             workload_every_us: 0,
-            window: 0,
-            write_before_send: false,
-            pre_vote: false,
-            check_quorum: false,
-            stickiness: false,
-            lease: false,
-            drift_ppm: 0,
-            catch_up_rounds: 0,
-            snapshot_every: 0,
-            snapshot_chunk: 0,
             sessions: false,
             session_life: 0,
             reads: ReadMode::Log,
-            hand_over_on_removal: false,
-            stand_after_loss: false,
-            silent_refusal: false,
-            unanimous_start: false,
             bootstrap: Bootstrap::Empty,
             paper: false,
         }
@@ -181,7 +108,10 @@ impl SimOptions {
     /// RaftScope's timings: election timeout 100 to 200 ms, heartbeat 50, latency 10 to 15.
     #[must_use]
     pub fn raftscope() -> SimOptions {
-        SimOptions { election: ms(100, 200), ..SimOptions::default() }
+        SimOptions {
+            raft: raft::Options { election: ms(100, 200), ..raft::Options::default() },
+            ..SimOptions::default()
+        }
     }
 
     /// Returns options for exactly Figure 2 of the paper, with one entry per AppendEntries, so that traces
@@ -195,59 +125,25 @@ impl SimOptions {
     /// The same timings, network, disks and clients, with [`SimOptions::paper`]'s protocol.
     #[must_use]
     pub fn restricted_to_paper(self) -> SimOptions {
-        let paper = SimOptions {
-            max_entries: 1,
-            // Sending while writing is an extension (D10.2.1). In the paper, a leader's entries are durable
-            // before it sends them.
-            write_before_send: true,
-            paper: true,
-            ..SimOptions::default()
-        };
-        paper.with_timings_of(&self)
+        // Sending while writing is an extension (D10.2.1). In the paper, a leader's entries are durable before it
+        // sends them.
+        let raft = raft::Options { max_entries: 1, write_before_send: true, ..raft::Options::default() };
+        SimOptions { raft, paper: true, ..SimOptions::default() }.with_timings_of(&self)
     }
 
     /// Returns these protocol options with the timers, network, disks and clients of `timings`.
     pub(super) fn with_timings_of(&self, timings: &SimOptions) -> SimOptions {
-        let SimOptions { election, heartbeat_us, link, fsync, .. } = *timings;
-        let SimOptions { client_timeout_us, client_attempts, workload_every_us, .. } = *timings;
+        let raft::Options { election, heartbeat_us, .. } = timings.raft;
+        let SimOptions { link, fsync, client_timeout_us, client_attempts, workload_every_us, .. } = *timings;
+        let raft = raft::Options { election, heartbeat_us, ..self.raft };
         SimOptions {
-            election,
-            heartbeat_us,
+            raft,
             link,
             fsync,
             client_timeout_us,
             client_attempts,
             workload_every_us,
             ..self.clone()
-        }
-    }
-
-    /// Returns the options that a Raft node needs.
-    ///
-    /// They are copied, and not nested as a [`raft::Options`]: files and links list them between the world's
-    /// options, in an order that must not change. A field that is missing here does not compile.
-    #[must_use]
-    pub fn for_server(&self) -> raft::Options {
-        raft::Options {
-            election: self.election,
-            heartbeat_us: self.heartbeat_us,
-            noop: self.noop,
-            backtracking: self.backtracking,
-            max_entries: self.max_entries,
-            window: self.window,
-            write_before_send: self.write_before_send,
-            pre_vote: self.pre_vote,
-            check_quorum: self.check_quorum,
-            stickiness: self.stickiness,
-            lease: self.lease,
-            drift_ppm: self.drift_ppm,
-            catch_up_rounds: self.catch_up_rounds,
-            hand_over_on_removal: self.hand_over_on_removal,
-            stand_after_loss: self.stand_after_loss,
-            silent_refusal: self.silent_refusal,
-            unanimous_start: self.unanimous_start,
-            snapshot_every: self.snapshot_every,
-            snapshot_chunk: self.snapshot_chunk,
         }
     }
 
@@ -270,24 +166,24 @@ impl SimOptions {
 
     fn check_with_election_of(&self, election_us_least: u64) -> Result<(), LocalizedText> {
         let ranges = [
-            ("election", self.election, election_us_least),
+            ("election", self.raft.election, election_us_least),
             ("latency", self.link.latency, 0),
             ("fsync", self.fsync, 0),
         ];
         ranges.into_iter().try_for_each(|(name, range, least)| check_range(name, range, least))?;
 
         let numbers = [
-            ("heartbeat", self.heartbeat_us, 100, SPAN_US_MAX, DisplayUnit::Time),
+            ("heartbeat", self.raft.heartbeat_us, 100, SPAN_US_MAX, DisplayUnit::Time),
             ("clientTimeout", self.client_timeout_us, 1000, SPAN_US_MAX, DisplayUnit::Time),
             ("clientAttempts", u64::from(self.client_attempts), 1, 1_000_000, DisplayUnit::Count),
-            ("maxEntries", u64::from(self.max_entries), 1, 100_000, DisplayUnit::Count),
+            ("maxEntries", u64::from(self.raft.max_entries), 1, 100_000, DisplayUnit::Count),
             ("loss", u64::from(self.link.loss_ppm), 0, 1_000_000, DisplayUnit::Share),
             ("duplicate", u64::from(self.link.duplicate_ppm), 0, 1_000_000, DisplayUnit::Share),
-            ("window", u64::from(self.window), 0, 1_000_000, DisplayUnit::Count),
-            ("driftPpm", u64::from(self.drift_ppm), 0, 900_000, DisplayUnit::Share),
-            ("catchUpRounds", u64::from(self.catch_up_rounds), 0, 1000, DisplayUnit::Count),
-            ("snapshotEvery", u64::from(self.snapshot_every), 0, 1_000_000_000, DisplayUnit::Count),
-            ("snapshotChunk", u64::from(self.snapshot_chunk), 0, 1_000_000_000, DisplayUnit::Count),
+            ("window", u64::from(self.raft.window), 0, 1_000_000, DisplayUnit::Count),
+            ("driftPpm", u64::from(self.raft.drift_ppm), 0, 900_000, DisplayUnit::Share),
+            ("catchUpRounds", u64::from(self.raft.catch_up_rounds), 0, 1000, DisplayUnit::Count),
+            ("snapshotEvery", u64::from(self.raft.snapshot_every), 0, 1_000_000_000, DisplayUnit::Count),
+            ("snapshotChunk", u64::from(self.raft.snapshot_chunk), 0, 1_000_000_000, DisplayUnit::Count),
             ("sessionLife", u64::from(self.session_life), 0, 1_000_000_000, DisplayUnit::Count),
         ];
         for (name, value, least, most, unit) in numbers {
@@ -320,10 +216,10 @@ impl SimOptions {
     /// near the election timeout (§5.6).
     #[must_use]
     pub fn warnings(&self) -> Vec<String> {
-        let TimerRange { min_us, max_us } = self.election;
+        let TimerRange { min_us, max_us } = self.raft.election;
         let mut warnings: Vec<LocalizedText> = Vec::new();
 
-        if self.heartbeat_us >= min_us {
+        if self.raft.heartbeat_us >= min_us {
             warnings.push(say!("warning-heartbeat"));
         }
         if 2 * self.link.latency.max_us + self.fsync.max_us >= min_us {
@@ -333,20 +229,22 @@ impl SimOptions {
             warnings.push(say!("warning-equal-timeouts"));
         }
 
-        let (pre_vote, stickiness) = (self.pre_vote, self.stickiness);
-        if (pre_vote || stickiness) && !self.check_quorum {
+        let (pre_vote, stickiness) = (self.raft.pre_vote, self.raft.stickiness);
+        if (pre_vote || stickiness) && !self.raft.check_quorum {
             warnings.push(say!("warning-no-check-quorum", pre_vote, stickiness));
         }
         if self.sessions && (1..2 * CLIENTS).contains(&self.session_life) {
             warnings.push(say!("warning-short-sessions", clients = CLIENTS, least = 2 * CLIENTS));
         }
-        if self.lease && !self.stickiness {
+        if self.raft.lease && !self.raft.stickiness {
             warnings.push(say!("warning-lease-without-stickiness"));
         }
-        if self.reads == ReadMode::Lease && !self.lease {
+        if self.reads == ReadMode::Lease && !self.raft.lease {
             warnings.push(say!("warning-reads-without-lease"));
         }
-        if !self.noop && (self.lease || self.reads != ReadMode::Log || self.catch_up_rounds > 0) {
+        if !self.raft.noop
+            && (self.raft.lease || self.reads != ReadMode::Log || self.raft.catch_up_rounds > 0)
+        {
             warnings.push(say!("warning-no-noop"));
         }
 
@@ -358,8 +256,8 @@ impl SimOptions {
         if travels_us < min_us && travels_us + 2 * self.fsync.max_us >= min_us {
             warnings.push(say!("warning-slow-disk"));
         }
-        let apart_us = self.heartbeat_us + self.link.latency.max_us;
-        if self.write_before_send && apart_us < min_us && apart_us + self.fsync.max_us >= min_us {
+        let apart_us = self.raft.heartbeat_us + self.link.latency.max_us;
+        if self.raft.write_before_send && apart_us < min_us && apart_us + self.fsync.max_us >= min_us {
             warnings.push(say!("warning-heartbeats-wait"));
         }
 
@@ -465,48 +363,48 @@ pub const GROUPS: [(&str, &[OptionSpec]); 6] = [
     (
         "elections",
         rows! {
-            "election", Range election, "§5.2";
-            "heartbeat", Time heartbeat_us, "§5.2";
-            "noop", Flag noop, "§8";
-            "preVote", Flag pre_vote, "D9.6";
-            "checkQuorum", Flag check_quorum, "D6.2";
-            "stickiness", Flag stickiness, "D4.2.3";
-            "standAfterLoss", Flag stand_after_loss, "";
-            "silentRefusal", Flag silent_refusal, "";
-            "unanimousStart", Flag unanimous_start, "";
+            "election", Range raft.election, "§5.2";
+            "heartbeat", Time raft.heartbeat_us, "§5.2";
+            "noop", Flag raft.noop, "§8";
+            "preVote", Flag raft.pre_vote, "D9.6";
+            "checkQuorum", Flag raft.check_quorum, "D6.2";
+            "stickiness", Flag raft.stickiness, "D4.2.3";
+            "standAfterLoss", Flag raft.stand_after_loss, "";
+            "silentRefusal", Flag raft.silent_refusal, "";
+            "unanimousStart", Flag raft.unanimous_start, "";
         },
     ),
     (
         "replication",
         rows! {
-            "backtracking", Choice backtracking, "§5.3";
-            "maxEntries", Count max_entries, "D10.2.2";
-            "window", Count window, "D10.2.2";
-            "writeBeforeSend", Flag write_before_send, "D10.2.1";
+            "backtracking", Choice raft.backtracking, "§5.3";
+            "maxEntries", Count raft.max_entries, "D10.2.2";
+            "window", Count raft.window, "D10.2.2";
+            "writeBeforeSend", Flag raft.write_before_send, "D10.2.1";
             "paper", Flag paper, "";
         },
     ),
     (
         "membership",
         rows! {
-            "catchUpRounds", Count catch_up_rounds, "D4.2.1, §6";
-            "handOverOnRemoval", Flag hand_over_on_removal, "D3.10";
+            "catchUpRounds", Count raft.catch_up_rounds, "D4.2.1, §6";
+            "handOverOnRemoval", Flag raft.hand_over_on_removal, "D3.10";
             "bootstrap", Choice bootstrap, "D4.4";
         },
     ),
     (
         "snapshots",
         rows! {
-            "snapshotEvery", Count snapshot_every, "§7";
-            "snapshotChunk", Count snapshot_chunk, "§7";
+            "snapshotEvery", Count raft.snapshot_every, "§7";
+            "snapshotChunk", Count raft.snapshot_chunk, "§7";
         },
     ),
     (
         "clients",
         rows! {
             "reads", Choice reads, "D6.4";
-            "lease", Flag lease, "D6.4.1";
-            "drift", Share drift_ppm, "D6.4.1";
+            "lease", Flag raft.lease, "D6.4.1";
+            "drift", Share raft.drift_ppm, "D6.4.1";
             "sessions", Flag sessions, "D6.3";
             "sessionLife", Count session_life, "D6.3";
             "clientTimeout", Time client_timeout_us, "§8";
@@ -545,15 +443,5 @@ impl OptionSpec {
     #[must_use]
     pub fn about(&self) -> LocalizedText {
         say!("option-about", name = self.name)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_world_and_the_protocol_have_the_same_defaults() {
-        assert_eq!(SimOptions::default().for_server(), raft::Options::default());
     }
 }

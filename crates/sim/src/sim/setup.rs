@@ -74,14 +74,20 @@ mod tests {
             change(&mut options);
             options
         };
-        assert!(set(|o| o.heartbeat_us = 400_000).warnings()[0].contains("step down"));
-        assert!(set(|o| o.election = ms(20, 300)).warnings().len() == 2);
-        assert!(set(|o| o.election = ms(150, 150)).warnings()[0].contains("split"));
-        assert!(set(|o| (o.lease, o.noop) = (true, true)).warnings()[0].contains("need stickiness"));
+        assert!(set(|o| o.raft.heartbeat_us = 400_000).warnings()[0].contains("step down"));
+        assert!(set(|o| o.raft.election = ms(20, 300)).warnings().len() == 2);
+        assert!(set(|o| o.raft.election = ms(150, 150)).warnings()[0].contains("split"));
+        assert!(
+            set(|o| (o.raft.lease, o.raft.noop) = (true, true)).warnings()[0].contains("need stickiness")
+        );
         assert!(set(|o| o.reads = ReadMode::ReadIndex).warnings()[0].contains("no-op"));
-        assert!(set(|o| o.election = ms(300, 150)).check().unwrap_err().to_string().contains("reversed"));
-        assert!(set(|o| o.election = ms(0, 150)).check().unwrap_err().to_string().contains("out of range"));
-        assert!(set(|o| o.heartbeat_us = 0).check().unwrap_err().to_string().contains("for heartbeat"));
+        assert!(
+            set(|o| o.raft.election = ms(300, 150)).check().unwrap_err().to_string().contains("reversed")
+        );
+        assert!(
+            set(|o| o.raft.election = ms(0, 150)).check().unwrap_err().to_string().contains("out of range")
+        );
+        assert!(set(|o| o.raft.heartbeat_us = 0).check().unwrap_err().to_string().contains("for heartbeat"));
         let error_text = |options: SimOptions| options.check().unwrap_err().to_string();
         assert_eq!(
             error_text(set(|o| o.link.loss_ppm = 2_000_000)),
@@ -92,7 +98,7 @@ mod tests {
             "0 ms is out of range for clientTimeout; use 1 ms to 600 s"
         );
         assert_eq!(
-            error_text(set(|o| o.election = TimerRange { min_us: 1500, max_us: 600_050_000 })),
+            error_text(set(|o| o.raft.election = TimerRange { min_us: 1500, max_us: 600_050_000 })),
             "1.5 ms to 600.05 s is out of range for election; use 1 µs to 600 s"
         );
         assert_eq!(

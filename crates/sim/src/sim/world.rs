@@ -316,7 +316,7 @@ impl World {
 
         let mut up = ServerSet::EMPTY;
         for (id, durable) in ServerId::first(setup.servers).zip(disks) {
-            let node = Node::new(id, world.options.for_server(), &durable, Rules::ALL_ON, &mut Unobserved);
+            let node = Node::new(id, world.options.raft, &durable, Rules::ALL_ON, &mut Unobserved);
             let (node, is_up) = adjust(id, node);
             world.servers.push(Server::new(node, Disk::new(setup.seed, id, durable)));
             if is_up {

@@ -53,7 +53,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
     ExpectedSentencesCase {
         name: "PreVote: a server asks before it stands",
         state: "S1:x1 11 / S2:F1 11 / S3:F1 11",
-        options: |o| o.pre_vote = true,
+        options: |o| o.raft.pre_vote = true,
         off: &[],
         script: |run| later(run, 1000),
         expected: &[
@@ -65,7 +65,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
     ExpectedSentencesCase {
         name: "PreVote: nobody is deposed that is heard",
         state: THREE,
-        options: |o| o.pre_vote = true,
+        options: |o| o.raft.pre_vote = true,
         off: &[],
         script: |run| {
             later(run, 100);
@@ -83,7 +83,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
     ExpectedSentencesCase {
         name: "PreVote off by its rule",
         state: THREE,
-        options: |o| o.pre_vote = true,
+        options: |o| o.raft.pre_vote = true,
         off: &[Rule::PreVote],
         script: |run| act(run, Action::Fire { server: s(2), timer: Timer::Election }),
         expected: &[
@@ -93,7 +93,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
     ExpectedSentencesCase {
         name: "CheckQuorum: heard, and not heard",
         state: THREE,
-        options: |o| o.check_quorum = true,
+        options: |o| o.raft.check_quorum = true,
         off: &[],
         script: |run| {
             later(run, 500);
@@ -108,7 +108,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
     ExpectedSentencesCase {
         name: "stickiness: a vote request is ignored, and the term with it",
         state: THREE,
-        options: |o| o.stickiness = true,
+        options: |o| o.raft.stickiness = true,
         off: &[],
         script: |run| {
             later(run, 100);
@@ -126,7 +126,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
     ExpectedSentencesCase {
         name: "transfer to a server that has everything",
         state: THREE,
-        options: |o| o.stickiness = true,
+        options: |o| o.raft.stickiness = true,
         off: &[],
         script: |run| {
             put(run);
@@ -146,7 +146,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
     ExpectedSentencesCase {
         name: "transfer to a server that lags, and one that is given up",
         state: LONG,
-        options: |o| o.noop = true,
+        options: |o| o.raft.noop = true,
         off: &[],
         script: |run| {
             act(run, Action::Transfer { to: s(3), at: None });
@@ -204,7 +204,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
     ExpectedSentencesCase {
         name: "a new server catches up before it votes",
         state: THREE,
-        options: |o| o.catch_up_rounds = 10,
+        options: |o| o.raft.catch_up_rounds = 10,
         off: &[],
         script: |run| {
             put(run);
@@ -275,7 +275,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
     ExpectedSentencesCase {
         name: "snapshots are taken, sent in pieces and installed",
         state: LONG,
-        options: |o| o.snapshot_chunk = 20,
+        options: |o| o.raft.snapshot_chunk = 20,
         off: &[],
         script: |run| {
             act(run, Action::Partition { groups: vec![set(&[1, 2]), set(&[3])] });
@@ -305,7 +305,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
     ExpectedSentencesCase {
         name: "snapshots are taken by themselves",
         state: THREE,
-        options: |o| o.snapshot_every = 3,
+        options: |o| o.raft.snapshot_every = 3,
         off: &[],
         script: |run| {
             put(run);
@@ -317,7 +317,7 @@ const STORIES: &[ExpectedSentencesCase] = &[
         name: "reads: by a round, by a lease, by whoever is asked",
         state: THREE,
         options: |o| {
-            (o.lease, o.stickiness, o.drift_ppm) = (true, true, 100_000);
+            (o.raft.lease, o.raft.stickiness, o.raft.drift_ppm) = (true, true, 100_000);
         },
         off: &[],
         script: |run| {

@@ -10,7 +10,7 @@ use wavetank::explain::{
     sentence, who_believes, why_not_committed, why_vote, would_vote,
 };
 use wavetank::raft::{
-    ConfigChange, Configuration, Guard, GuardValue, HeartbeatRound, Index, MessageBody, Rule, Rules,
+    ConfigChange, Configuration, Guard, GuardValue, HeartbeatRound, Index, MessageBody, Options, Rule, Rules,
     ServerId, ServerSet, Term, Timer, WriteToken,
 };
 use wavetank::sim::{Action, EventKind, PacketContent, Seed, Setup, SimOptions, chaos};
@@ -300,7 +300,7 @@ fn a_joint_majority_a_learner_and_a_leader_outside_are_named_when_an_entry_is_no
 #[test]
 fn who_can_win_knows_of_those_who_hear_a_leader_and_of_those_who_have_no_vote() {
     let mut setup = Setup::new(3, 7);
-    setup.options.pre_vote = true;
+    setup.options.raft.pre_vote = true;
     let mut run = Run::from_start(&setup, StartState::State(THREE.into())).unwrap();
     put(&mut run);
     later(&mut run, 200);
@@ -320,7 +320,10 @@ fn who_can_win_knows_of_those_who_hear_a_leader_and_of_those_who_have_no_vote() 
         "S4 is not a voter, so it does not start an election. Make it a voter first"
     );
     let mut leased = run.clone();
-    let options = SimOptions { lease: true, ..leased.world().options().clone() };
+    let options = SimOptions {
+        raft: Options { lease: true, ..leased.world().options().raft },
+        ..leased.world().options().clone()
+    };
     act(&mut leased, Action::SetOptions { options: options.into() });
     let why = forecast_election(leased.world(), s(2)).unwrap_err();
     assert_eq!(
@@ -340,7 +343,7 @@ fn who_can_win_knows_of_those_who_hear_a_leader_and_of_those_who_have_no_vote() 
 #[test]
 fn a_word_to_vote_is_explained_like_a_vote() {
     let mut setup = Setup::new(3, 7);
-    setup.options.pre_vote = true;
+    setup.options.raft.pre_vote = true;
     let mut run =
         Run::from_start(&setup, StartState::State("S1:F2 112 / S2:F2 112 / S3:F1 1".into())).unwrap();
     act(&mut run, Action::Fire { server: s(3), timer: Timer::Election });

@@ -3,7 +3,7 @@
 
 use super::{by_hand, deciding, deliver, event_text, guard_of, s, settle, start_election};
 use wavetank::explain::describe_guard;
-use wavetank::raft::{Rule, Timer};
+use wavetank::raft::{Options, Rule, Timer};
 use wavetank::sim::{Action, EventKind};
 use wavetank::timeline::Run;
 
@@ -154,8 +154,10 @@ fn a_log_that_is_taken_for_up_to_date_is_still_reported_to_be_behind() {
 #[test]
 fn who_has_just_started_has_heard_from_no_leader() {
     let mut run = by_hand("S1:F1 1 / S2:F1 1 / S3:F1 1", &[]);
-    let options =
-        wavetank::sim::SimOptions { lease: true, stickiness: true, ..run.world().options().clone() };
+    let options = wavetank::sim::SimOptions {
+        raft: Options { lease: true, stickiness: true, ..run.world().options().raft },
+        ..run.world().options().clone()
+    };
     run.act(Action::SetOptions { options: options.into() }).unwrap();
     run.act(Action::Crash { server: s(2) }).unwrap();
     run.act(Action::Restart { server: s(2) }).unwrap();
@@ -239,7 +241,10 @@ fn a_server_that_asks_whether_it_would_win_counts_answers_to_older_questions_onl
         ),
     ] {
         let mut run = by_hand("S1:F1 1 / S2:F1 1 / S3:F2 1", off);
-        let options = wavetank::sim::SimOptions { pre_vote: true, ..run.world().options().clone() };
+        let options = wavetank::sim::SimOptions {
+            raft: Options { pre_vote: true, ..run.world().options().raft },
+            ..run.world().options().clone()
+        };
         run.act(Action::SetOptions { options: options.into() }).unwrap();
         run.act(Action::Fire { server: s(1), timer: Timer::Election }).unwrap();
         settle(&mut run);

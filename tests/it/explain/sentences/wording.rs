@@ -2,7 +2,7 @@
 
 use super::{by_hand, deliver, put, s, sentences};
 use wavetank::kv::Op;
-use wavetank::raft::{Index, Rule, Rules, Term, Timer};
+use wavetank::raft::{Index, Options, Rule, Rules, Term, Timer};
 use wavetank::sim::{Action, Setup, SimOptions};
 use wavetank::timeline::Run;
 use wavetank::why_questions::{is_harmless_deletion, split_vote};
@@ -112,7 +112,8 @@ fn a_command_of_free_text_is_quoted() {
 
 #[test]
 fn a_change_of_options_names_those_that_changed_and_their_values() {
-    let mut options = SimOptions { noop: true, ..SimOptions::default() };
+    let mut options =
+        SimOptions { raft: Options { noop: true, ..Options::default() }, ..SimOptions::default() };
     let mut run = Run::new(&Setup { options: options.clone(), ..Setup::new(3, 7) }).unwrap();
     let mut set = |options: &SimOptions| {
         run.act(Action::SetOptions { options: options.clone().into() }).unwrap();
@@ -124,6 +125,6 @@ fn a_change_of_options_names_those_that_changed_and_their_values() {
         set(&options),
         "The options change so that ‘latency’ is 10 ms to 80 ms, ‘loss’ is 12.5% and ‘duplicate’ is 0.1%."
     );
-    (options.noop, options.link.loss_ppm) = (false, 0);
+    (options.raft.noop, options.link.loss_ppm) = (false, 0);
     assert_eq!(set(&options), "The options change so that ‘noop’ is off and ‘loss’ is 0%.");
 }

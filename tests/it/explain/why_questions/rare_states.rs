@@ -2,7 +2,7 @@
 
 use super::*;
 use common::until;
-use wavetank::raft::RoleName;
+use wavetank::raft::{Options, RoleName};
 use wavetank::why_questions::reset_by;
 
 #[track_caller]
@@ -83,7 +83,10 @@ fn a_timer_that_a_message_reset_for_an_election_is_not_reported_to_be_a_follower
     let to = s(leader(&transferred) % 3 + 1);
     act(&mut transferred, Action::Transfer { to, at: None });
     let pre_voted = Run::new(&Setup {
-        options: SimOptions { pre_vote: true, ..SimOptions::default() },
+        options: SimOptions {
+            raft: Options { pre_vote: true, ..Options::default() },
+            ..SimOptions::default()
+        },
         ..Setup::new(3, 1)
     });
     for mut run in [transferred, pre_voted.unwrap()] {

@@ -3,7 +3,7 @@
 use super::{rebuild_state_from_trace, trace_of};
 use serde_json::Value;
 use wavetank::kv::Op;
-use wavetank::raft::{Backtracking, ConfigChange, ReadMode, ServerId};
+use wavetank::raft::{Backtracking, ConfigChange, Options, ReadMode, ServerId};
 use wavetank::sim::{Action, ActionRefusal, Seed, Setup, SimOptions, chaos};
 use wavetank::timeline::Run;
 
@@ -104,7 +104,13 @@ fn what_asks_for_more_is_refused() {
     }
     let within = [
         Action::Submit { op: get, to: None, mode: Some(ReadMode::Log), client: None },
-        Action::SetOptions { options: SimOptions { heartbeat_us: 30_000, ..SimOptions::paper() }.into() },
+        Action::SetOptions {
+            options: SimOptions {
+                raft: Options { heartbeat_us: 30_000, ..SimOptions::paper().raft },
+                ..SimOptions::paper()
+            }
+            .into(),
+        },
         Action::Crash { server: s1 },
         Action::Restart { server: s1 },
     ];
@@ -120,19 +126,19 @@ fn what_asks_for_more_is_refused() {
 fn options_beyond_figure_2_do_not_go_with_paper() {
     assert_eq!(SimOptions::paper().check(), Ok(()));
     let more: [fn(&mut SimOptions); 17] = [
-        |o| o.noop = true,
-        |o| o.backtracking = Backtracking::ConflictHints,
-        |o| o.max_entries = 2,
-        |o| o.window = 1,
-        |o| o.write_before_send = false,
-        |o| o.pre_vote = true,
-        |o| o.check_quorum = true,
-        |o| o.stickiness = true,
-        |o| o.lease = true,
-        |o| o.drift_ppm = 1,
-        |o| o.catch_up_rounds = 1,
-        |o| o.snapshot_every = 1,
-        |o| o.snapshot_chunk = 1,
+        |o| o.raft.noop = true,
+        |o| o.raft.backtracking = Backtracking::ConflictHints,
+        |o| o.raft.max_entries = 2,
+        |o| o.raft.window = 1,
+        |o| o.raft.write_before_send = false,
+        |o| o.raft.pre_vote = true,
+        |o| o.raft.check_quorum = true,
+        |o| o.raft.stickiness = true,
+        |o| o.raft.lease = true,
+        |o| o.raft.drift_ppm = 1,
+        |o| o.raft.catch_up_rounds = 1,
+        |o| o.raft.snapshot_every = 1,
+        |o| o.raft.snapshot_chunk = 1,
         |o| o.sessions = true,
         |o| o.session_life = 1,
         |o| o.reads = ReadMode::Local,
@@ -146,9 +152,16 @@ fn options_beyond_figure_2_do_not_go_with_paper() {
         assert_eq!(options.restricted_to_paper(), SimOptions::paper(), "{number}");
     }
     // Timings, network, disks and clients are not options of the protocol, so `paper` allows them.
-    let timings = SimOptions { heartbeat_us: 20_000, workload_every_us: 5000, ..SimOptions::raftscope() };
+    let timings = SimOptions {
+        raft: Options { heartbeat_us: 20_000, ..SimOptions::raftscope().raft },
+        workload_every_us: 5000,
+        ..SimOptions::raftscope()
+    };
     let restricted = timings.clone().restricted_to_paper();
-    assert_eq!((restricted.election, restricted.heartbeat_us), (timings.election, timings.heartbeat_us));
+    assert_eq!(
+        (restricted.raft.election, restricted.raft.heartbeat_us),
+        (timings.raft.election, timings.raft.heartbeat_us)
+    );
     assert_eq!(restricted.workload_every_us, timings.workload_every_us);
     assert_eq!(restricted.check(), Ok(()));
 }

@@ -184,7 +184,7 @@ fn a_reply_leaves_after_the_write_that_it_acknowledges() {
 #[test]
 fn so_does_the_reply_to_a_heartbeat() {
     let mut setup = Setup::new(3, 1);
-    setup.options.window = 10;
+    setup.options.raft.window = 10;
     falls_as(Rule::ReplyAfterFsync, Some("heartbeat"), by_hand(setup, LED), |run| {
         replicate(run, 1, 2);
         propose(run, 1, "a");
@@ -394,7 +394,7 @@ fn a_heartbeat_vouches_for_the_entry_before_nextindex_and_for_none_behind() {
 #[test]
 fn a_follower_commits_up_to_the_last_new_entry() {
     let mut setup = Setup::new(5, 1);
-    setup.options.max_entries = 1;
+    setup.options.raft.max_entries = 1;
     let start = "S1:L2 1112 / S2:F2 1 / S3:F2 1112 / S4:F2 1112 / S5:F2 1112";
     falls_as(Rule::CommitUpToLastNew, Some("lateReply"), by_hand(setup, start), |run| {
         // S2's log is shorter than S1's. Its rejection is delayed.

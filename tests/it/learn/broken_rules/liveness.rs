@@ -7,7 +7,7 @@
 
 use super::common::*;
 use super::script_helpers::*;
-use wavetank::raft::{ConfigChange, Rule, Timer, TimerRange};
+use wavetank::raft::{ConfigChange, Options, Rule, Timer, TimerRange};
 use wavetank::sim::{Action, NetworkLinkOptions, Setup, SimOptions};
 use wavetank::timeline::Run;
 
@@ -66,7 +66,11 @@ fn a_leader_of_an_older_term_does_not_restart_the_election_timer() {
 
 #[test]
 fn nobody_starts_an_election_before_a_majority_would_vote_for_it() {
-    let options = SimOptions { pre_vote: true, link: far(), ..SimOptions::default() };
+    let options = SimOptions {
+        raft: Options { pre_vote: true, ..Options::default() },
+        link: far(),
+        ..SimOptions::default()
+    };
     let script = |run: &mut Run| {
         // S3 can send but not receive.
         act(run, Action::Cut { from: s(1), to: s(3) });
@@ -84,7 +88,10 @@ fn nobody_starts_an_election_before_a_majority_would_vote_for_it() {
 #[test]
 fn a_pre_vote_looks_at_the_log() {
     let election = TimerRange { min_us: 150_000, max_us: 1_000_000 };
-    let options = SimOptions { election, heartbeat_us: 200_000, pre_vote: true, ..SimOptions::default() };
+    let options = SimOptions {
+        raft: Options { election, heartbeat_us: 200_000, pre_vote: true, ..Options::default() },
+        ..SimOptions::default()
+    };
     let script = |run: &mut Run| {
         // S3 is cut off from S1 and gets no entries. S2 hears S1, but not often.
         act(run, groups("12 23"));
@@ -100,7 +107,10 @@ fn a_pre_vote_looks_at_the_log() {
 
 #[test]
 fn a_leader_that_hears_no_majority_steps_down() {
-    let options = SimOptions { check_quorum: true, pre_vote: true, ..SimOptions::default() };
+    let options = SimOptions {
+        raft: Options { check_quorum: true, pre_vote: true, ..Options::default() },
+        ..SimOptions::default()
+    };
     let script = |run: &mut Run| {
         // S1 can send but not receive: nothing is committed, and nobody else is elected.
         act(run, Action::Cut { from: s(2), to: s(1) });
@@ -114,7 +124,11 @@ fn a_leader_that_hears_no_majority_steps_down() {
 
 #[test]
 fn a_server_that_was_removed_does_not_disturb_the_others() {
-    let options = SimOptions { stickiness: true, link: far(), ..SimOptions::default() };
+    let options = SimOptions {
+        raft: Options { stickiness: true, ..Options::default() },
+        link: far(),
+        ..SimOptions::default()
+    };
     let four = "S1:L2 2 / S2:F2 2 / S3:F2 2 / S4:F2 2";
     let script = |run: &mut Run| {
         submit(run, put("x", "1"));
@@ -136,7 +150,8 @@ fn a_server_that_was_removed_does_not_disturb_the_others() {
 
 #[test]
 fn leadership_is_handed_over_to_a_server_that_has_the_whole_log() {
-    let options = SimOptions { max_entries: 1, ..SimOptions::default() };
+    let options =
+        SimOptions { raft: Options { max_entries: 1, ..Options::default() }, ..SimOptions::default() };
     let script = |run: &mut Run| {
         // S3 is ten entries behind.
         act(run, groups("12 3"));
@@ -152,7 +167,11 @@ fn leadership_is_handed_over_to_a_server_that_has_the_whole_log() {
 
 #[test]
 fn a_new_server_catches_up_before_it_votes() {
-    let options = SimOptions { catch_up_rounds: 10, noop: true, link: far(), ..SimOptions::default() };
+    let options = SimOptions {
+        raft: Options { catch_up_rounds: 10, noop: true, ..Options::default() },
+        link: far(),
+        ..SimOptions::default()
+    };
     let log = "2".repeat(200);
     let start = format!("S1:L2 {log} c200 / S2:F2 {log} c200 / S3:x2 {log}");
     let script = |run: &mut Run| {
@@ -170,7 +189,7 @@ fn a_new_server_catches_up_before_it_votes() {
 
 #[test]
 fn a_leader_that_is_removed_leads_until_that_is_committed() {
-    let options = SimOptions { noop: true, ..SimOptions::default() };
+    let options = SimOptions { raft: Options { noop: true, ..Options::default() }, ..SimOptions::default() };
     let script = |run: &mut Run| {
         submit(run, put("x", "1"));
         until_answered(run, 1000);

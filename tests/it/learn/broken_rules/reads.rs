@@ -61,7 +61,7 @@ fn a_read_waits_until_the_leader_has_committed_an_entry_of_its_own_term() {
 fn leases() -> Setup {
     let mut setup = Setup::new(3, 1);
     let options = &mut setup.options;
-    (options.lease, options.stickiness, options.noop) = (true, true, true);
+    (options.raft.lease, options.raft.stickiness, options.raft.noop) = (true, true, true);
     options.link.latency = TimerRange { min_us: 1000, max_us: 1000 };
     options.fsync = TimerRange { min_us: 100, max_us: 100 };
     setup
@@ -100,7 +100,7 @@ fn write_and_read(run: &mut Run) {
 #[test]
 fn a_lease_is_shorter_than_an_election_timeout_by_what_clocks_may_drift() {
     let mut setup = leases();
-    setup.options.drift_ppm = 500_000;
+    setup.options.raft.drift_ppm = 500_000;
     let script = |run: &mut Run| {
         // The clocks drift by the allowed maximum: 1.2 / 0.8 = 1.5.
         act(run, Action::SetClock { server: s(1), ppm: -200_000 });
@@ -134,7 +134,7 @@ fn a_lease_is_given_up_when_leadership_is_handed_over() {
 #[test]
 fn a_lease_needs_servers_that_withhold_their_votes() {
     let mut setup = leases();
-    setup.options.stickiness = false;
+    setup.options.raft.stickiness = false;
     let script = |run: &mut Run| {
         // S3 has not heard from S1 for a long time. S2 has, but votes anyway.
         act(run, groups("12 23"));

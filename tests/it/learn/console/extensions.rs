@@ -6,7 +6,7 @@ use wavetank::console::{
     COMMANDS, ClientRequest, Command, ConsoleOutput, ConsoleShell, MembershipChange, complete, parse,
 };
 use wavetank::kv::Op;
-use wavetank::raft::{ReadMode, RoleName, Rule, ServerId, ServerSet, Timer, TimerRange};
+use wavetank::raft::{Options, ReadMode, RoleName, Rule, ServerId, ServerSet, Timer, TimerRange};
 use wavetank::sim::{Action, LinkPreset, SimOptions};
 use wavetank::timeline::Run;
 
@@ -271,21 +271,24 @@ fn reads_of_every_kind_are_answered() {
 /// Every option of the simulator, by the names that files have for them.
 fn names_in_files() -> BTreeSet<String> {
     let all = SimOptions {
-        window: 1,
-        write_before_send: true,
-        pre_vote: true,
-        check_quorum: true,
-        stickiness: true,
-        lease: true,
-        drift_ppm: 1,
-        catch_up_rounds: 1,
-        hand_over_on_removal: true,
-        stand_after_loss: true,
-        silent_refusal: true,
-        unanimous_start: true,
+        raft: Options {
+            window: 1,
+            write_before_send: true,
+            pre_vote: true,
+            check_quorum: true,
+            stickiness: true,
+            lease: true,
+            drift_ppm: 1,
+            catch_up_rounds: 1,
+            hand_over_on_removal: true,
+            stand_after_loss: true,
+            silent_refusal: true,
+            unanimous_start: true,
+            snapshot_every: 1,
+            snapshot_chunk: 1,
+            ..Options::default()
+        },
         bootstrap: wavetank::sim::Bootstrap::Members,
-        snapshot_every: 1,
-        snapshot_chunk: 1,
         sessions: true,
         session_life: 1,
         reads: ReadMode::Local,
@@ -336,10 +339,13 @@ fn every_option_is_listed_and_can_be_set() {
     }
     let options = run.world().options();
     assert_eq!(
-        (options.election.min_us, options.heartbeat_us, options.link.loss_ppm),
+        (options.raft.election.min_us, options.raft.heartbeat_us, options.link.loss_ppm),
         (200_000, 40_000, 2500)
     );
-    assert_eq!((options.reads, options.check_quorum, options.pre_vote), (ReadMode::ReadIndex, true, false));
+    assert_eq!(
+        (options.reads, options.raft.check_quorum, options.raft.pre_vote),
+        (ReadMode::ReadIndex, true, false)
+    );
     let output = texts(&mut run, "set lease on");
     assert!(
         output[1].starts_with("Leases need stickiness"),

@@ -43,7 +43,7 @@ impl Judge<'_> {
                     && !it.configuration().members().contains(now.id())
             }),
             "story-check-quorum" => {
-                self.run.world().options().check_quorum && before.is_leader() && !now.is_leader()
+                self.run.world().options().raft.check_quorum && before.is_leader() && !now.is_leader()
             }
             "story-still-heard" => {
                 let listeners =

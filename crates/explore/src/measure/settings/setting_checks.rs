@@ -79,7 +79,7 @@ impl TrialSetting {
         if self.down == DownServers::Count(0) {
             return Err(say!("measure-no-crash"));
         }
-        if self.options.heartbeat_us >= self.options.election.min_us {
+        if self.options.raft.heartbeat_us >= self.options.raft.election.min_us {
             return Err(say!("measure-no-stable-leader"));
         }
         Ok(())

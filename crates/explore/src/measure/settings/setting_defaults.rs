@@ -74,14 +74,15 @@ impl TrialSetting {
 
         // Followers in a cut-off site would send clients back to their old leader for ever (D6.2).
         let has_choice = is_given(TrialParameter::CHECK_QUORUM) || is_given(TrialParameter::Preset);
-        options.check_quorum |= self.fault == Some(TrialFault::CutSite) && !has_choice;
+        options.raft.check_quorum |= self.fault == Some(TrialFault::CutSite) && !has_choice;
 
-        let keeps_preset = is_given(TrialParameter::Preset) && options.heartbeat_us < options.election.min_us;
+        let keeps_preset =
+            is_given(TrialParameter::Preset) && options.raft.heartbeat_us < options.raft.election.min_us;
         if !is_given(TrialParameter::HEARTBEAT) && !keeps_preset {
             // As in §9.3.
-            options.heartbeat_us = options.election.min_us / 2;
+            options.raft.heartbeat_us = options.raft.election.min_us / 2;
         }
-        self.warm_up_us = 2 * options.heartbeat_us;
+        self.warm_up_us = 2 * options.raft.heartbeat_us;
     }
 
     /// Adapts the trial's own times to the cluster, so that they don't decide the result.
@@ -90,11 +91,11 @@ impl TrialSetting {
             self.options.client_timeout_us = self.choose_client_timeout_us();
         }
         if !is_given(TrialParameter::Limit) {
-            let round_us = self.options.election.max_us.max(self.slowest_write_us());
+            let round_us = self.options.raft.election.max_us.max(self.slowest_write_us());
             self.limit_us = round_us.saturating_mul(ROUNDS_IN_LIMIT).clamp(self.limit_us, SPAN_US_MAX);
         }
         // A leader pipelines only once a reply has shown where the logs agree.
-        if self.options.window > 0 {
+        if self.options.raft.window > 0 {
             self.warm_up_us = self.warm_up_us.max(self.slowest_write_us());
         }
     }

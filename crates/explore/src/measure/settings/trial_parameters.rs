@@ -158,7 +158,7 @@ impl TrialSetting {
             }
             TrialParameter::Leader => self.leader = Some(read_leader(value)?),
             TrialParameter::Down => self.down = read_down(value)?,
-            TrialParameter::Timeout => self.options.election = read_timeout(value)?,
+            TrialParameter::Timeout => self.options.raft.election = read_timeout(value)?,
             TrialParameter::Timers => {
                 self.has_fresh_timers = choose(value, [("running", false), ("fresh", true)])?
             }
@@ -242,7 +242,7 @@ impl TrialSetting {
             },
             // Show both ends of the range even if they are equal, as Figure 16 does.
             TrialParameter::Timeout | TrialParameter::ELECTION => {
-                let TimerRange { min_us, max_us } = self.options.election;
+                let TimerRange { min_us, max_us } = self.options.raft.election;
                 format!("{}-{}", ms_text(min_us), ms_text(max_us))
             }
             TrialParameter::Timers => if self.has_fresh_timers { "fresh" } else { "running" }.into(),

@@ -127,7 +127,7 @@ fn is_stuck(world: &World, client: &Client) -> bool {
         return false;
     };
     let unreachable = world.network().cuts()[leader.slot()].iter().count();
-    !world.options().check_quorum && 2 * unreachable >= world.servers().len()
+    !world.options().raft.check_quorum && 2 * unreachable >= world.servers().len()
 }
 
 /// Notes whether an action has succeeded.

@@ -62,7 +62,7 @@ impl TrialSetting {
     }
 
     pub(crate) fn election_limit_us(&self) -> u64 {
-        ELECTION_TIMEOUTS * self.options.election.max_us
+        ELECTION_TIMEOUTS * self.options.raft.election.max_us
     }
 
     /// Whether the cluster stays without a leader in every try, if it is given none.
@@ -173,7 +173,7 @@ impl RunningTrial<'_> {
         within(
             sample(self.world.setup().seed, RandomSamplePurpose::Schedule, 0, 0, 0),
             0,
-            self.setting.options.heartbeat_us - 1,
+            self.setting.options.raft.heartbeat_us - 1,
         )
     }
 

@@ -2,7 +2,7 @@
 
 use crate::cluster::protocol_host::GuestUnderTest;
 use crate::cluster::test_cluster_run::{GuestTestRun, empty_followers};
-use crate::raft::{ServerSet, TimerRange};
+use crate::raft::{Options, ServerSet, TimerRange};
 use crate::sim::notation::{self, ServerShorthand};
 use crate::sim::{NetworkLinkOptions, Setup, SimOptions};
 use crate::stage_tests::liveness::SECOND_US;
@@ -41,7 +41,8 @@ pub fn guest_cluster(
 /// Starts a cluster in which only S1, the server under test, can time out.
 pub fn sole_candidate(examinee: GuestUnderTest, seed: u64, start: &[ServerShorthand]) -> GuestTestRun {
     let election = TimerRange { min_us: 600 * SECOND_US, max_us: 600 * SECOND_US };
-    let options = SimOptions { election, ..examinee.timing.scale_options(SimOptions::default()) };
+    let mut options = examinee.timing.scale_options(SimOptions::default());
+    options.raft.election = election;
     let setup = Setup { options, ..Setup::new(start.len() as u8, seed) };
     GuestTestRun::new(examinee, &setup, start, ServerSet::first(1), false)
 }

@@ -4,7 +4,7 @@
 use super::{StepTest, StepTestMove, StepTestMoveRecorder};
 use crate::cluster::protocol_host::GuestUnderTest;
 use crate::cluster::test_cluster_run::GuestTestRun;
-use crate::raft::{Index, RoleName, ServerId, Term, Timer};
+use crate::raft::{Index, Options, RoleName, ServerId, Term, Timer};
 use crate::sim::notation::ServerShorthand;
 use crate::sim::{Setup, SimOptions};
 use crate::stages_and_checks::CourseStage;
@@ -300,7 +300,10 @@ impl StepTestMoveRecorder {
 
 impl StepTestCase {
     pub fn play(&self, examinee: GuestUnderTest) -> (StepTest, GuestTestRun) {
-        let options = SimOptions { max_entries: self.max_entries, ..SimOptions::default() };
+        let options = SimOptions {
+            raft: Options { max_entries: self.max_entries, ..Options::default() },
+            ..SimOptions::default()
+        };
         let setup = Setup { options, ..Setup::new(self.start.len() as u8, 0) };
         let step_test = StepTest { setup, start: self.start.clone(), moves: Vec::new() };
 

@@ -3,7 +3,7 @@
 use super::{StableMessageId, StepTest, StepTestMove, StepTestMoveRecorder};
 use crate::cluster::protocol_host::GuestUnderTest;
 use crate::cluster::test_cluster_run::{GuestTestRun, empty_followers};
-use crate::raft::{Index, RoleName, ServerId, Timer};
+use crate::raft::{Index, Options, RoleName, ServerId, Timer};
 use crate::sim::{Setup, SimOptions, within};
 use crate::stages_and_checks::CourseStage;
 use rand::rngs::Xoshiro256PlusPlus;
@@ -214,7 +214,10 @@ impl StepTest {
     pub fn sample(examinee: GuestUnderTest, seed: u64) -> (StepTest, GuestTestRun) {
         let dice = Xoshiro256PlusPlus::seed_from_u64(seed);
         let servers = [3, 5, 3, 4][(seed % 4) as usize];
-        let options = SimOptions { max_entries: [64, 1, 2][(seed % 3) as usize], ..SimOptions::default() };
+        let options = SimOptions {
+            raft: Options { max_entries: [64, 1, 2][(seed % 3) as usize], ..Options::default() },
+            ..SimOptions::default()
+        };
         let mut step_test = StepTest {
             setup: Setup { options, ..Setup::new(servers, seed) },
             start: empty_followers(servers),

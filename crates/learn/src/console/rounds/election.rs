@@ -64,7 +64,7 @@ fn forget_leaders(stage: &mut Stage, voters: impl Iterator<Item = ServerId>) {
 fn count_attempts(stage: &Stage, candidate: ServerId, voters: ServerSet) -> u64 {
     let own = stage.node(candidate).term();
     let gap = voters.iter().map(|id| stage.node(id).term().0.saturating_sub(own.0)).max().unwrap_or(0);
-    1 + gap.min(if stage.world().options().silent_refusal { ATTEMPTS_MAX } else { 1 })
+    1 + gap.min(if stage.world().options().raft.silent_refusal { ATTEMPTS_MAX } else { 1 })
 }
 
 /// All voters get the request before any reply arrives, so the order of their names does not matter. Returns whether a

@@ -4,7 +4,7 @@ use super::super::output::describe_refusal;
 use super::stage::{MessageKind, Stage};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{
-    AppendOutcome, Index, MessageBody, ReplicationMode, ServerId, ServerSet, SnapshotOutcome, Timer,
+    AppendOutcome, Index, MessageBody, Options, ReplicationMode, ServerId, ServerSet, SnapshotOutcome, Timer,
 };
 use crate::sim::{Action, ActionRefusal, Endpoint, PacketName, SimOptions};
 use crate::story::Aim;
@@ -151,7 +151,7 @@ fn send(stage: &mut Stage, link: (ServerId, ServerId), up_to: Index) -> Option<P
     let node = stage.node(from);
     let options = stage.world().options().clone();
     let room = up_to.next().0.saturating_sub(next.0);
-    let is_limited = up_to < node.log().last_index() && room < u64::from(options.max_entries);
+    let is_limited = up_to < node.log().last_index() && room < u64::from(options.raft.max_entries);
 
     let needs_snapshot = next < node.log().first_index();
     let action = match node.progress(to)?.mode {
@@ -165,7 +165,11 @@ fn send(stage: &mut Stage, link: (ServerId, ServerId), up_to: Index) -> Option<P
     let narrows = is_limited && room > 0 && !needs_snapshot;
     if narrows {
         stage.act(Action::SetOptions {
-            options: SimOptions { max_entries: room as u32, ..options.clone() }.into(),
+            options: SimOptions {
+                raft: Options { max_entries: room as u32, ..options.raft },
+                ..options.clone()
+            }
+            .into(),
         });
     }
     let request = stage.act_and_catch(action, link, MessageKind::Append).and_then(|(_, it)| Some(it?.name));
@@ -178,7 +182,7 @@ fn send(stage: &mut Stage, link: (ServerId, ServerId), up_to: Index) -> Option<P
 /// Returns the follower's nextIndex. A leader that pipelines takes lost entries to be under way, and is told otherwise.
 fn rewind_pipeline(stage: &mut Stage, leader: ServerId, follower: ServerId) -> Option<Index> {
     let progress = stage.node(leader).progress(follower)?;
-    if stage.world().options().window > 0 && progress.mode == ReplicationMode::Replicate {
+    if stage.world().options().raft.window > 0 && progress.mode == ReplicationMode::Replicate {
         let next = progress.matched.next();
         if next < progress.next {
             stage.act(Action::Mislead { leader, follower, next });

@@ -48,6 +48,6 @@ fn a_sweep_names_its_best_range_once_it_is_complete() {
 
 #[test]
 fn an_address_takes_seconds() {
-    let election = Tab::open("?seed=7&election=1s-2s").run().recording().setup.options.election;
+    let election = Tab::open("?seed=7&election=1s-2s").run().recording().setup.options.raft.election;
     assert_eq!((election.min_us, election.max_us), (1_000_000, 2_000_000));
 }

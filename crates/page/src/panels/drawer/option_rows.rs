@@ -84,12 +84,12 @@ impl OptionRows<'_> {
     /// Draws the slider of a timeout. The field beside it takes the values between its stops.
     fn draw_slider(&self, option: &'static OptionSpec) -> Html {
         let (name, value, set): (_, _, fn(&mut SimOptions, u64)) = match option.name {
-            "election" => ("election-timeout", self.options.election.min_us, |options, us| {
-                options.election = TimerRange { min_us: us, max_us: 2 * us };
+            "election" => ("election-timeout", self.options.raft.election.min_us, |options, us| {
+                options.raft.election = TimerRange { min_us: us, max_us: 2 * us };
             }),
-            "heartbeat" => {
-                ("heartbeat-interval", self.options.heartbeat_us, |options, us| options.heartbeat_us = us)
-            }
+            "heartbeat" => ("heartbeat-interval", self.options.raft.heartbeat_us, |options, us| {
+                options.raft.heartbeat_us = us
+            }),
             _ => return Html::default(),
         };
         let options = self.options.clone();

@@ -26,7 +26,7 @@ fn automatic_speed(world: &World, awaits_ending: bool) -> f64 {
         return SPEED_DEFAULT;
     }
     // A scene may end only once the longest timeouts have brought nothing new.
-    let ending_speed = awaits_ending.then(|| world.options().election.max_us as f64 / WAIT_US);
+    let ending_speed = awaits_ending.then(|| world.options().raft.election.max_us as f64 / WAIT_US);
     waiting_speed(world).or(ending_speed).unwrap_or(0.0).clamp(SPEED_DEFAULT, SPEED_MAX)
 }
 
@@ -61,7 +61,7 @@ fn waiting_speed(world: &World) -> Option<f64> {
         }
         let is_retry = with_quorum.any(|server| server.summary().role != RoleName::Follower);
         let real_us = if is_user_waiting || is_retry { WAIT_US } else { SILENCE_US };
-        return Some(options.election.min_us as f64 / real_us);
+        return Some(options.raft.election.min_us as f64 / real_us);
     };
 
     // Heartbeats confirm a pending read, so they have to stay slow.
@@ -77,7 +77,7 @@ fn waiting_speed(world: &World) -> Option<f64> {
         let follows = leader.node.progress(id).is_some() && is_reachable(world, leader.node.id(), id);
         follows && server.node.commit() < leader.node.commit()
     };
-    world.servers().iter().any(lags).then(|| skip(options.heartbeat_us))
+    world.servers().iter().any(lags).then(|| skip(options.raft.heartbeat_us))
 }
 
 /// Whether both servers run, and hear each other.

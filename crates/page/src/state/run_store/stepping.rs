@@ -67,7 +67,7 @@ impl RunStore {
         let stop_us =
             if self.has_guests() { None } else { find_next_stop_us(self.with_timeline(Timeline::clone)) };
         let options = self.options();
-        let patience_us = 2 * options.election.max_us + options.client_timeout_us;
+        let patience_us = 2 * options.raft.election.max_us + options.client_timeout_us;
         self.step_to_news(self.moment(), stop_us.unwrap_or(self.now_us()) + patience_us);
     }
 

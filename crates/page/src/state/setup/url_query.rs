@@ -6,7 +6,7 @@ use wavetank_base::i18n::say;
 use wavetank_grading::StageRange;
 use wavetank_learn::learn::page_address::PageAddress;
 use wavetank_learn::learn::url_query;
-use wavetank_raft::Rule;
+use wavetank_raft::{Options, Rule};
 use wavetank_sim::sim::options::{rows, short};
 use wavetank_sim::sim::sites::SiteLayout;
 use wavetank_sim::sim::{Setup, SimOptions};
@@ -78,11 +78,11 @@ mod tests {
         assert_eq!(wanted.errors, []);
         let Setup { servers, seed, options, .. } = wanted.setup;
         assert_eq!((servers, seed), (7, Seed(u64::MAX)));
-        assert_eq!((options.election.min_us, options.election.max_us), (100_000, 200_500));
+        assert_eq!((options.raft.election.min_us, options.raft.election.max_us), (100_000, 200_500));
         assert_eq!((options.link.latency.min_us, options.link.latency.max_us), (3000, 3000));
         assert_eq!((options.link.loss_ppm, options.link.duplicate_ppm), (25_000, 10_000));
-        assert_eq!((options.heartbeat_us, options.workload_every_us), (25_000, 20_000));
-        assert!(options.noop && options.backtracking == wavetank_raft::Backtracking::ConflictHints);
+        assert_eq!((options.raft.heartbeat_us, options.workload_every_us), (25_000, 20_000));
+        assert!(options.raft.noop && options.raft.backtracking == wavetank_raft::Backtracking::ConflictHints);
     }
 
     #[test]
@@ -143,6 +143,12 @@ mod tests {
     #[test]
     fn a_preset_comes_first_in_any_position() {
         let wanted = parse("?heartbeat=20&preset=raftscope");
-        assert_eq!(wanted.setup.options, SimOptions { heartbeat_us: 20_000, ..SimOptions::raftscope() });
+        assert_eq!(
+            wanted.setup.options,
+            SimOptions {
+                raft: Options { heartbeat_us: 20_000, ..SimOptions::raftscope().raft },
+                ..SimOptions::raftscope()
+            }
+        );
     }
 }

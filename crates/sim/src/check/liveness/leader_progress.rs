@@ -135,7 +135,7 @@ fn catching_up_us(world: &World, leader: &Server, slot: usize, bounds: LivenessT
     let progress = world.servers().get(slot).and_then(|server| node.progress(server.node.id()));
     let matched = progress.map_or(node.log().last_index(), |progress| progress.matched);
     let bytes = node.snapshot().map_or(0, |snapshot| snapshot.data.len() as u64);
-    let pieces = bytes.checked_div(u64::from(world.options().snapshot_chunk)).unwrap_or(0) + 1;
+    let pieces = bytes.checked_div(u64::from(world.options().raft.snapshot_chunk)).unwrap_or(0) + 1;
 
     let steps = 10 + 2 * (node.log().last_index().0 - matched.0.min(node.log().last_index().0)) + 2 * pieces;
     steps * (bounds.round_trip_us + bounds.heartbeat_us)
@@ -167,7 +167,7 @@ pub(super) fn check_clients_answered(
     let others = world.servers().len() as u64 - u64::from(servers.len());
     let catching_up_us = all_caught_up_us(world, leader, court);
     let within_us =
-        (others + 2) * (options.client_timeout_us + options.heartbeat_us) + answer_us + catching_up_us;
+        (others + 2) * (options.client_timeout_us + options.raft.heartbeat_us) + answer_us + catching_up_us;
 
     // A local client depends on its own server, and its request may take one more round trip between servers.
     let has_time = options.client_timeout_us >= answer_us + bounds.round_trip_us;

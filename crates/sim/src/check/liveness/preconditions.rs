@@ -18,7 +18,9 @@
 //! see `has_winner`.
 
 use super::connectivity::ConnectivityGraph;
-use crate::raft::{Configuration, MAX_SERVERS, ServerId, ServerSet, Term, Timer, TimerRange, quorum};
+use crate::raft::{
+    Configuration, MAX_SERVERS, Options, ServerId, ServerSet, Term, Timer, TimerRange, quorum,
+};
 use crate::sim::{Server, SimOptions, World};
 
 /// The number of consecutive split votes to allow for (§5.2). With nine servers, and timeouts that spread
@@ -47,15 +49,15 @@ impl LivenessTimeBounds {
         let options = world.options();
         let fsync_us = fsync_us_max(world, servers)?;
         let round_trip_us = 2 * (latency_us + fsync_us);
-        if fsync_us > options.heartbeat_us || !allows_elections(options.election, round_trip_us) {
+        if fsync_us > options.raft.heartbeat_us || !allows_elections(options.raft.election, round_trip_us) {
             return None;
         }
 
         let slowest = active_among(world, servers).min_by_key(|server| server.clock_ppm)?;
         Some(LivenessTimeBounds {
             round_trip_us,
-            heartbeat_us: real_duration_us(slowest, options.heartbeat_us),
-            leader_us: ELECTIONS * (real_duration_us(slowest, options.election.max_us) + round_trip_us),
+            heartbeat_us: real_duration_us(slowest, options.raft.heartbeat_us),
+            leader_us: ELECTIONS * (real_duration_us(slowest, options.raft.election.max_us) + round_trip_us),
         })
     }
 }
@@ -96,7 +98,7 @@ impl HealthyMajority {
         // Where even the fastest disk and the fastest link are too slow for an election, all others are, too.
         let disk_us = active(world).map(|server| fsync_us(world, server)).min()?;
         let round_trip_us = disk_us.saturating_add(lines.fastest_us).saturating_mul(2);
-        if least > 1 && !allows_elections(world.options().election, round_trip_us) {
+        if least > 1 && !allows_elections(world.options().raft.election, round_trip_us) {
             return None;
         }
 
@@ -117,7 +119,7 @@ impl HealthyMajority {
         known: &ActiveConfigurations,
         world: &World,
     ) -> Option<HealthyMajority> {
-        let SimOptions { pre_vote, check_quorum, stickiness, .. } = *world.options();
+        let Options { pre_vote, check_quorum, stickiness, .. } = world.options().raft;
         // Where every vote is needed, a second candidate is enough to spoil an election.
         if active_among(world, majority).all(|server| server.node.needs_every_vote()) {
             return None;
@@ -140,7 +142,8 @@ impl HealthyMajority {
         let latency_us = lines.latency_us_max(among);
         let bounds = LivenessTimeBounds::for_servers(world, among, latency_us)?;
         let at_most_us = between_heartbeats_us(world, majority, latency_us)?;
-        let early = |server: &Server| real_duration_us(server, world.options().election.min_us) < at_most_us;
+        let early =
+            |server: &Server| real_duration_us(server, world.options().raft.election.min_us) < at_most_us;
         let asks = |server: &&Server| may_start_election(server) && (!pre_vote || may_win(server, lines));
         let hasty = active_among(world, heard).filter(asks).any(early);
 
@@ -185,10 +188,10 @@ impl HealthyMajority {
             let id = server.node.id();
             // The members may disagree on whether the outsider is a voter. Then both options are needed.
             let held_back = |member| match voters_of(world, member).contains(id) {
-                true => options.pre_vote,
-                false => options.stickiness,
+                true => options.raft.pre_vote,
+                false => options.raft.stickiness,
             };
-            (!leads || options.check_quorum) && (!stands || self.majority.iter().all(held_back))
+            (!leads || options.raft.check_quorum) && (!stands || self.majority.iter().all(held_back))
         };
 
         let recent = |server: &&Server| Some(server.node.term()) >= then;
@@ -209,7 +212,7 @@ pub(super) fn pending_work_end_us(world: &World) -> u64 {
 
 /// Returns the election bound that sets the sampling rate while no majority is healthy.
 pub(super) fn default_bound_us(world: &World) -> u64 {
-    let SimOptions { election, link, fsync, .. } = world.options();
+    let SimOptions { raft: Options { election, .. }, link, fsync, .. } = world.options();
     ELECTIONS * (election.max_us + 2 * (link.latency.max_us + fsync.max_us))
 }
 
@@ -317,7 +320,7 @@ fn may_win(server: &Server, lines: &ConnectivityGraph) -> bool {
 /// Returns the maximum gap between heartbeats at any follower in the majority. No election timeout may be
 /// shorter (§5.6).
 fn between_heartbeats_us(world: &World, majority: ServerSet, latency_us: u64) -> Option<u64> {
-    let heartbeat_us = world.options().heartbeat_us;
+    let heartbeat_us = world.options().raft.heartbeat_us;
     let slowest_us = active_among(world, majority).map(|server| real_duration_us(server, heartbeat_us)).max();
     Some(slowest_us? + latency_us + fsync_us_max(world, majority)?)
 }

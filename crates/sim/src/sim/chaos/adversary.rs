@@ -252,7 +252,7 @@ impl Adversary {
         }
 
         let times = if self.rng.one_in(6) { 1 } else { 2 };
-        let rounds = if world.options().pre_vote { 2 } else { 1 };
+        let rounds = if world.options().raft.pre_vote { 2 } else { 1 };
         (0..rounds).for_each(|_| self.exchange(candidate, heard, times));
 
         if self.rng.one_in(6)

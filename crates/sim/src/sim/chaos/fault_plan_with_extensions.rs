@@ -3,7 +3,7 @@
 
 use super::{FaultRng, plan, range};
 use crate::kv::Op;
-use crate::raft::{ConfigChange, MAX_SERVERS, ReadMode, ServerId};
+use crate::raft::{ConfigChange, MAX_SERVERS, Options, ReadMode, ServerId};
 use crate::sim::action::Action;
 use crate::sim::link_failure_presets::LinkPreset;
 use crate::sim::options::SimOptions;
@@ -72,23 +72,28 @@ fn sample_extension_options(base: &SimOptions, dice: &mut FaultRng) -> SimOption
     // The options that suppress elections share one probability. If they were independent, nearly every run
     // would have one.
     let rare = dice.pick(&[1, 2, 4, 16]);
-    SimOptions {
-        window: dice.pick(&[0, 1, 4, 64]),
-        write_before_send: dice.one_in(4),
-        pre_vote: dice.one_in(rare),
-        check_quorum: dice.one_in(rare),
-        stickiness: dice.one_in(rare),
-        lease: dice.one_in(rare),
-        drift_ppm: DRIFT_PPM as u32,
-        catch_up_rounds: dice.pick(&[0, 0, 1, 10]),
-        snapshot_every: dice.pick(&[0, 1, 5, 30, 200]),
-        snapshot_chunk: dice.pick(&[0, 7, 100]),
+    let mut options = SimOptions {
+        raft: Options {
+            window: dice.pick(&[0, 1, 4, 64]),
+            write_before_send: dice.one_in(4),
+            pre_vote: dice.one_in(rare),
+            check_quorum: dice.one_in(rare),
+            stickiness: dice.one_in(rare),
+            lease: dice.one_in(rare),
+            drift_ppm: DRIFT_PPM as u32,
+            catch_up_rounds: dice.pick(&[0, 0, 1, 10]),
+            snapshot_every: dice.pick(&[0, 1, 5, 30, 200]),
+            snapshot_chunk: dice.pick(&[0, 7, 100]),
+            ..base.raft
+        },
         sessions: dice.one_in(2),
         session_life: dice.pick(&[0, 0, 10, 100]),
         reads: dice.pick(&[ReadMode::Log, ReadMode::ReadIndex, ReadMode::Lease, ReadMode::Follower]),
-        hand_over_on_removal: dice.one_in(2),
         ..base.clone()
-    }
+    };
+    // This is drawn last, so that each seed keeps its options.
+    options.raft.hand_over_on_removal = dice.one_in(2);
+    options
 }
 
 fn read_mode(op: &mut Op, dice: &mut FaultRng) -> Option<ReadMode> {

@@ -1,7 +1,7 @@
 //! Ends the faults of a random run, for all servers or only for a majority.
 
 use super::{FaultRng, range};
-use crate::raft::{Configuration, Index, ServerId, ServerSet, Timer, quorum};
+use crate::raft::{Configuration, Index, Options, ServerId, ServerSet, Timer, quorum};
 use crate::sim::action::Action;
 use crate::sim::ids::{Endpoint, PacketName};
 use crate::sim::options::{NetworkLinkOptions, SimOptions};
@@ -76,7 +76,7 @@ pub fn final_fault(world: &World, among: ServerSet) -> Vec<Action> {
 
     match dice.between(0, 3) {
         0 => restart(None),
-        1 if !world.options().lease => {
+        1 if !world.options().raft.lease => {
             let end = |server: &&Server| (server.node.log().last_term(), server.node.log().last_index());
             let first = up().min_by_key(end).map(|server| server.node.id());
             restart(first.map(|server| Action::SetClock { server, ppm: 1_000_000 }))
@@ -132,7 +132,7 @@ impl MajorityHealingPlan {
     /// Plans what happens to a server outside the majority, so that it cannot disrupt the majority.
     fn exclude_server(&mut self, world: &World, id: ServerId, dice: &mut FaultRng) {
         let Some(server) = world.server(id).filter(|server| server.is_active()) else { return };
-        let SimOptions { pre_vote, check_quorum, stickiness, .. } = *world.options();
+        let Options { pre_vote, check_quorum, stickiness, .. } = world.options().raft;
         let ignored = pre_vote && check_quorum && stickiness;
         let enough = possible_configurations(world, server).all(|one| quorum::is_quorum(one, self.majority));
         let both_ways = |calm: &mut MajorityHealingPlan| {

@@ -2,7 +2,7 @@
 
 use super::SimOptions;
 use crate::i18n::{LocalizedText, say};
-use crate::raft::{Backtracking, ReadMode, TimerRange};
+use crate::raft::{Backtracking, Options, ReadMode, TimerRange};
 use crate::sim::initial_disk::Bootstrap;
 
 /// The names of the presets, as in `?preset=`.
@@ -56,17 +56,20 @@ pub fn preset(name: &str, now: &SimOptions) -> Option<SimOptions> {
         "raftscope" => Some(SimOptions::raftscope()),
         "figure2" => Some(now.clone().restricted_to_paper()),
         "everything" => Some(SimOptions {
-            noop: true,
-            backtracking: Backtracking::ConflictHints,
-            window: 64,
-            pre_vote: true,
-            check_quorum: true,
-            stickiness: true,
-            lease: true,
-            drift_ppm: 50_000,
-            catch_up_rounds: 10,
-            snapshot_every: 16,
-            snapshot_chunk: 64,
+            raft: Options {
+                noop: true,
+                backtracking: Backtracking::ConflictHints,
+                window: 64,
+                pre_vote: true,
+                check_quorum: true,
+                stickiness: true,
+                lease: true,
+                drift_ppm: 50_000,
+                catch_up_rounds: 10,
+                snapshot_every: 16,
+                snapshot_chunk: 64,
+                ..now.raft
+            },
             sessions: true,
             reads: ReadMode::Lease,
             paper: false,
@@ -81,82 +84,113 @@ pub fn preset(name: &str, now: &SimOptions) -> Option<SimOptions> {
 fn system_options(system: &str, common: SimOptions) -> Option<SimOptions> {
     let ms = |min: u64, max: u64| TimerRange { min_us: min * 1000, max_us: max * 1000 };
     // Many systems have neither of these by default.
-    let plain = SimOptions { pre_vote: false, stickiness: false, ..common.clone() };
+    let plain =
+        SimOptions { raft: Options { pre_vote: false, stickiness: false, ..common.raft }, ..common.clone() };
     Some(match system {
-        "etcd" => {
-            SimOptions { election: ms(1000, 1900), window: 512, bootstrap: Bootstrap::Members, ..common }
+        "etcd" => SimOptions {
+            raft: Options { election: ms(1000, 1900), window: 512, ..common.raft },
+            bootstrap: Bootstrap::Members,
+            ..common
+        },
+        "etcd-3-4" => {
+            let etcd = system_options("etcd", common)?;
+            SimOptions { raft: Options { pre_vote: false, ..etcd.raft }, ..etcd }
         }
-        "etcd-3-4" => SimOptions { pre_vote: false, ..system_options("etcd", common)? },
         "hashicorp" => SimOptions {
-            write_before_send: true,
-            backtracking: Backtracking::StepByOne,
-            window: 128,
+            raft: Options {
+                write_before_send: true,
+                backtracking: Backtracking::StepByOne,
+                window: 128,
+                ..common.raft
+            },
             bootstrap: Bootstrap::Configuration,
             ..common
         },
         // Both multiply the library's timeouts by 5, but not the 100 ms within which an idle leader sends
         // an empty AppendEntries.
         "vault" | "consul" => {
-            SimOptions { election: ms(5000, 10_000), ..system_options("hashicorp", common)? }
+            let library = system_options("hashicorp", common)?;
+            SimOptions { raft: Options { election: ms(5000, 10_000), ..library.raft }, ..library }
         }
         // raft-rs counts in ticks, taken here as 100 ms.
         "raft-rs" => SimOptions {
-            election: ms(2000, 3900),
-            heartbeat_us: 200_000,
-            max_entries: 1,
-            window: 256,
-            check_quorum: false,
+            raft: Options {
+                election: ms(2000, 3900),
+                heartbeat_us: 200_000,
+                max_entries: 1,
+                window: 256,
+                check_quorum: false,
+                ..plain.raft
+            },
             ..plain
         },
         "ovsdb" => SimOptions {
-            heartbeat_us: 333_000,
-            backtracking: Backtracking::StepByOne,
-            stickiness: true,
-            stand_after_loss: true,
-            silent_refusal: true,
+            raft: Options {
+                heartbeat_us: 333_000,
+                backtracking: Backtracking::StepByOne,
+                stickiness: true,
+                stand_after_loss: true,
+                silent_refusal: true,
+                ..plain.raft
+            },
             reads: ReadMode::Local,
             ..plain
         },
         "nats" => SimOptions {
-            election: ms(4000, 9000),
-            heartbeat_us: 1_000_000,
-            unanimous_start: true,
+            raft: Options {
+                election: ms(4000, 9000),
+                heartbeat_us: 1_000_000,
+                unanimous_start: true,
+                ..plain.raft
+            },
             reads: ReadMode::Log,
             ..plain
         },
         "libraft" => SimOptions {
-            noop: false,
+            raft: Options {
+                noop: false,
+                backtracking: Backtracking::StepByOne,
+                stickiness: true,
+                ..plain.raft
+            },
             bootstrap: Bootstrap::Configuration,
-            backtracking: Backtracking::StepByOne,
-            stickiness: true,
             reads: ReadMode::Log,
             ..plain
         },
         "pysyncobj" => SimOptions {
-            election: ms(400, 1400),
-            backtracking: Backtracking::StepByOne,
-            check_quorum: false,
-            silent_refusal: true,
+            raft: Options {
+                election: ms(400, 1400),
+                backtracking: Backtracking::StepByOne,
+                check_quorum: false,
+                silent_refusal: true,
+                ..plain.raft
+            },
             reads: ReadMode::Local,
             ..plain
         },
         "openraft" => SimOptions {
-            // A follower's timeout of 150 to 300 ms begins only when the leader's lease of 300 ms has ended.
-            election: ms(450, 600),
-            // A heartbeat is due after 50 ms, but waits for the next tick.
-            heartbeat_us: 75_000,
-            max_entries: 300,
-            window: 300,
-            check_quorum: false,
-            stickiness: true,
+            raft: Options {
+                // A follower's timeout of 150 to 300 ms begins only when the leader's lease of 300 ms has ended.
+                election: ms(450, 600),
+                // A heartbeat is due after 50 ms, but waits for the next tick.
+                heartbeat_us: 75_000,
+                max_entries: 300,
+                window: 300,
+                check_quorum: false,
+                stickiness: true,
+                ..plain.raft
+            },
             ..plain
         },
         "little_raft" => SimOptions {
-            election: ms(750, 950),
-            heartbeat_us: 500_000,
-            backtracking: Backtracking::StepByOne,
-            window: 0,
-            check_quorum: false,
+            raft: Options {
+                election: ms(750, 950),
+                heartbeat_us: 500_000,
+                backtracking: Backtracking::StepByOne,
+                window: 0,
+                check_quorum: false,
+                ..plain.raft
+            },
             reads: ReadMode::Log,
             ..plain
         },
@@ -167,14 +201,17 @@ fn system_options(system: &str, common: SimOptions) -> Option<SimOptions> {
 /// Returns the options that most real systems share.
 fn common_system_options(now: &SimOptions) -> SimOptions {
     SimOptions {
-        election: TimerRange { min_us: 1_000_000, max_us: 2_000_000 },
-        heartbeat_us: 100_000,
-        noop: true,
-        backtracking: Backtracking::ConflictHints,
-        window: 64,
-        pre_vote: true,
-        check_quorum: true,
-        stickiness: true,
+        raft: Options {
+            election: TimerRange { min_us: 1_000_000, max_us: 2_000_000 },
+            heartbeat_us: 100_000,
+            noop: true,
+            backtracking: Backtracking::ConflictHints,
+            window: 64,
+            pre_vote: true,
+            check_quorum: true,
+            stickiness: true,
+            ..Options::default()
+        },
         reads: ReadMode::ReadIndex,
         link: now.link,
         fsync: now.fsync,

@@ -457,13 +457,13 @@ impl World {
 
         // While the server is down, its node shows the disk's contents. Rules that are off take effect at the
         // restart.
-        let options = self.options.for_server();
+        let options = self.options.raft;
         let node = Node::new(id, options, &server.disk.durable, Rules::ALL_ON, &mut Unobserved);
         server.reset_volatile_state(node);
     }
 
     fn restart<W: WorldObserver>(&mut self, id: ServerId, draft: &mut EventDraft, observer: &mut W) {
-        let options = self.options.for_server();
+        let options = self.options.raft;
         let server = &mut self.servers[id.slot()];
         draft.log_from = server.disk.durable.recover(self.rules, observer);
         let node = Node::new(id, options, &server.disk.durable, self.rules, observer);
@@ -477,7 +477,7 @@ impl World {
     /// A new server starts. It knows of no cluster until a leader sends it something.
     fn boot<W: WorldObserver>(&mut self, id: ServerId, draft: &mut EventDraft, observer: &mut W) {
         let durable = DurableState::new(Configuration::NOBODY);
-        let node = Node::new(id, self.options.for_server(), &durable, self.rules, observer);
+        let node = Node::new(id, self.options.raft, &durable, self.rules, observer);
         self.servers.push(Server::new(node, Disk::new(self.setup.seed, id, durable)));
         let server = &mut self.servers[id.slot()];
         server.up = true;
@@ -574,7 +574,7 @@ impl World {
 
         self.network.default = options.link;
         for server in &mut self.servers {
-            server.node.set_options(options.for_server());
+            server.node.set_options(options.raft);
         }
         self.schedule_workload();
     }

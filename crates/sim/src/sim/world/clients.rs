@@ -52,7 +52,7 @@ impl World {
         if is_blocked {
             call.asked = false;
             call.cause = draft.id;
-            call.wake_us = self.now_us + self.options.heartbeat_us;
+            call.wake_us = self.now_us + self.options.raft.heartbeat_us;
             client.target = client.id.local_server().unwrap_or(client.target);
             return;
         }
@@ -86,7 +86,7 @@ impl World {
         let Some(slot) = self.clients.iter().position(|c| c.id == client) else { return };
         let manners = RetryPolicy {
             servers: self.servers.len() as u8,
-            pause_us: self.options.heartbeat_us,
+            pause_us: self.options.raft.heartbeat_us,
             most_us: self.request_deadline_us(),
         };
         let next = self.clients[slot].on_answer(from, serial, answer, manners, self.now_us);

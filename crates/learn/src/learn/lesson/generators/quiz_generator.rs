@@ -7,7 +7,7 @@ use crate::explore::{self, FuzzFeatureSet, SearchStepGranularity};
 use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use crate::learn::lesson::script::act;
 use crate::learn::lesson::{InlineSpan, Lesson, LessonScript, parse};
-use crate::raft::{Index, RoleName, Rules, ServerId, Term, Timer};
+use crate::raft::{Index, Options, RoleName, Rules, ServerId, Term, Timer};
 use crate::sim::{Action, Server, Setup, SimOptions, notation};
 use crate::timeline::{Recording, Run, StartState};
 use crate::why_questions::{self, LogEntryRef, QuestionAtEvent};
@@ -151,9 +151,12 @@ pub(crate) fn random_run(seed: u64, servers: u8) -> Option<Run> {
 /// Any leader therefore steps down, and the run goes on until the next one is elected.
 fn random_state(seed: u64) -> Option<String> {
     let mut run = random_run(seed, SERVERS)?;
-    if run.world().options().noop {
+    if run.world().options().raft.noop {
         // nextIndex would point at the no-op, and not past the end of the log.
-        let options = SimOptions { noop: false, ..run.world().options().clone() };
+        let options = SimOptions {
+            raft: Options { noop: false, ..run.world().options().raft },
+            ..run.world().options().clone()
+        };
         run.act(Action::SetOptions { options: options.into() }).ok()?;
     }
 

@@ -222,7 +222,7 @@ impl Player {
     fn settle(&mut self) -> Result<(), LocalizedText> {
         let run = &mut self.scenario.run;
         while !self.has_waited && !run.world().is_manual() {
-            advance_to(run, run.world().now_us() + TIMEOUTS * run.world().options().election.max_us)?;
+            advance_to(run, run.world().now_us() + TIMEOUTS * run.world().options().raft.election.max_us)?;
             self.has_waited =
                 run.world().clients().iter().all(|client| client.id.is_background() || client.call.is_none());
         }

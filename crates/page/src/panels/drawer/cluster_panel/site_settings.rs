@@ -7,6 +7,7 @@ use crate::widgets::fields::{select_field, value_of};
 use crate::widgets::html_builders::element;
 use crate::widgets::setting_rows::setting_row;
 use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_raft::Options;
 use wavetank_sim::sim::options::number_parsing_and_formatting::range_text;
 use wavetank_sim::sim::sites::{SITES_MAX, SiteLayout};
 use wavetank_sim::sim::{Action, SimOptions};
@@ -83,9 +84,11 @@ fn draw_round_trips_row(
 
 /// Warns of an election timeout that is too short for the sites, and offers a longer one.
 fn draw_timeout_advice(sites: &SiteLayout, options: &SimOptions) -> Option<Html> {
-    let warning = sites.warn_of_timeout(options.election)?;
-    let election = sites.suggest_election_timeout(options.election)?;
-    let action = Action::SetOptions { options: SimOptions { election, ..options.clone() }.into() };
+    let warning = sites.warn_of_timeout(options.raft.election)?;
+    let election = sites.suggest_election_timeout(options.raft.election)?;
+    let action = Action::SetOptions {
+        options: SimOptions { raft: Options { election, ..options.raft }, ..options.clone() }.into(),
+    };
     let label = say!("panel-use-timeout", range = range_text(election)).to_string();
     Some(
         html! { <><p class="warning">{ warning.to_string() }</p><ActionButton name="raise-timeout" {action} {label} /></> },

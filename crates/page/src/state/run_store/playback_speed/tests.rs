@@ -174,7 +174,7 @@ fn without_a_majority_only_the_wait_of_a_client_is_fast_forwarded() {
 #[test]
 fn endless_elections_take_at_least_a_second_each() {
     let mut setup = Setup::new(5, 7);
-    setup.options.election = TimerRange { min_us: 150_000, max_us: 150_000 };
+    setup.options.raft.election = TimerRange { min_us: 150_000, max_us: 150_000 };
     let seconds = play_until(&run_store(&setup), |world| world.servers()[0].node.term().0 > 20);
     assert!(seconds >= 20.0, "{seconds}");
 }

@@ -115,7 +115,7 @@ fn the_timers_can_be_watched_after_a_crash() {
 fn the_wait_for_an_ending_passes_quickly_and_the_cluster_is_slow_again_after_it() {
     for seed in 1..=5 {
         let mut setup = Setup::new(3, seed);
-        setup.options.pre_vote = true;
+        setup.options.raft.pre_vote = true;
         let run_store = run_store(&setup);
         let _caption = run_store.wait_for_reader(None);
         run_store.run_for(2_000_000);
