@@ -204,6 +204,7 @@ pub fn describe_effect(effect: &Effect) -> String {
         Timer::Election => "election timer",
         Timer::Heartbeat => "heartbeat timer",
         Timer::Quorum => "quorum timer",
+        Timer::Custom => "custom timer",
         Timer::Stickiness => "stickiness timer",
         Timer::LeaseA => "lease timer A",
         Timer::LeaseB => "lease timer B",

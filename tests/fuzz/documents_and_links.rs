@@ -97,7 +97,8 @@ fn documents() -> Vec<RunDocument> {
         );
         let digest = run.expect("it makes a run").digest();
         document.branches[0].marks = vec![DigestMark { events: 0, digest }, DigestMark { events: 9, digest }];
-        document.branches[0].captions = vec![Caption { until: 5, text: "It begins.".into() }];
+        document.branches[0].captions =
+            vec![Caption { until: 5, headline: "It begins.".into(), detail: String::new() }];
         let child = BranchData { name: "b".into(), parent: Some(0), fork: 7, ..document.branches[0].clone() };
         document.branches.push(BranchData { recording: document.branches[0].recording.clone(), ..child });
         document.current = 1;

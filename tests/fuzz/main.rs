@@ -24,7 +24,9 @@ use wavetank::check::linearizability::{LinearizabilityLimits, LinearizabilityVer
 use wavetank::explore::FuzzFeatureSet;
 use wavetank::learn::grade::AssignmentGrader;
 use wavetank::learn::lesson::{Lesson, parse};
-use wavetank::learn::progress::{CourseProgress, LessonProgress, RecordedAnswer, SubmittedSolution};
+use wavetank::learn::progress::{
+    CourseProgress, LessonProgress, RecordedAnswer, Solution, SubmittedSolution,
+};
 use wavetank::learn::stored_progress::StoredProgress;
 use wavetank::raft::Rules;
 use wavetank::sim::{Setup, notation};
@@ -418,8 +420,7 @@ fn handed_in(name: &str, lesson: &Lesson) -> String {
             progress.works.push(SubmittedSolution {
                 step: number,
                 goals,
-                from,
-                run: Arc::new(run.recording()),
+                solution: Solution::Run { from, run: Arc::new(run.recording()) },
             });
         }
     }

@@ -86,8 +86,23 @@ fn what_needs_the_guests_code_is_refused_with_the_reason() {
 #[test]
 fn only_a_recording_with_answers_has_the_format_that_earlier_releases_refuse() {
     let recording = recording(&step_test_failure());
-    assert_eq!(recording.format, 2);
-    assert_eq!(Recording::new(recording.setup, StartState::Empty).format, 1);
+    let format = |recording: &Recording| serde_json::to_value(recording).unwrap()["format"].take();
+    assert_eq!(format(&recording), 2);
+    assert_eq!(format(&Recording::new(recording.setup, StartState::Empty)), 1);
+}
+
+#[test]
+fn a_guests_own_timer_is_stored_as_in_earlier_releases_and_read_back_as_its_own() {
+    let mut recording = recording(&step_test_failure());
+    let guests = recording.start.world(&recording.setup).unwrap().guest_ids();
+    for id in wavetank::raft::ServerId::first(recording.setup.servers) {
+        let timer =
+            if guests.contains(id) { wavetank::raft::Timer::Custom } else { wavetank::raft::Timer::Quorum };
+        let action = wavetank::sim::Action::Fire { server: id, timer };
+        recording.actions.push(wavetank::timeline::TimedAction { when: recording.end, action });
+    }
+    assert!(!recording.to_json().contains("custom"));
+    assert_eq!(Recording::from_json(&recording.to_json()).unwrap().actions, recording.actions);
 }
 
 #[test]

@@ -13,8 +13,7 @@ pub fn check() -> TaskResult {
     let mut dead = 0;
     // Skip lessons and the summary: their links refer to servers, rules and screens, and have their own checks.
     let is_lesson = |file: &str| {
-        file.starts_with("static/lessons/")
-            || file.starts_with("static/earlier-lessons/")
+        file.starts_with("static/") && file.contains("lessons/")
             || file.starts_with("static/summary/")
             || file.starts_with("docs/examples/")
             || file.starts_with("tests/stored/0.")

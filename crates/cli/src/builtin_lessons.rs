@@ -27,9 +27,8 @@ pub fn read_lesson(path: &InputFile) -> Result<String, CliError> {
 
 /// The text of the built-in lesson with this name.
 pub fn read_built_in(name: &str) -> Option<String> {
-    let name = format!("{name}.md");
-    let file = LESSONS.get_file(&name).or_else(|| EARLIER_LESSONS.get_file(&name))?;
-    file.contents_utf8().map(String::from)
+    let file = [&LESSONS, &EARLIER_LESSONS].iter().find_map(|folder| folder.get_file(format!("{name}.md")));
+    file.map_or_else(|| wavetank_grading::read_archived(name), |file| file.contents_utf8()).map(String::from)
 }
 
 /// The name and the title of each built-in lesson, in the order of the course. Earlier lessons come last.

@@ -42,7 +42,7 @@ pub use event_category::EventCategory;
 pub use event_filter::EventFilter;
 pub use events::actions::describe_workload;
 pub(crate) use events::disk::is_slow;
-pub use formatting::{duration, format_command, list, members, rules_off, span, split_headline};
+pub use formatting::{duration, format_command, list, members, rules_off, span};
 pub(crate) use formatting::{format_entry_range, format_kv_output, list_sentences};
 pub use guards::{decided_by, decides, describe_guard, reason};
 pub use past_log_entries::op_of;

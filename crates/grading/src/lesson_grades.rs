@@ -1,7 +1,9 @@
 //! Grades a class in one lesson, with the result of each question and task.
 
+use super::archived_lessons::ArchivedVersion;
+use super::grade_table::sum_points;
 use super::lesson_path_normalisation::NormalisedLessonPath;
-use super::lesson_progress_lookup::{LessonProgressMatcher, MatchedLessonProgress};
+use super::lesson_progress_lookup::LessonProgressMatcher;
 use super::mark_sheet::{DoneItem, MarkColumn, MarkSheet, MarkedFile, MarkedWork};
 use super::submission_paths::SubmittedFile;
 use super::submission_walker::{FileReadResult, walk_class};
@@ -11,7 +13,7 @@ use crate::i18n::{LocalizedText, all, say};
 use crate::import;
 use crate::learn::edits::{CarriedWork, Decisions, ItemChange, ItemEdit};
 use crate::learn::grade::{AssignmentGrader, QuizQuestionStatistics, StudentGrade, TaskGradingOutcome};
-use crate::learn::lesson::{list_key_flaws, parse};
+use crate::learn::lesson::{list_key_flaws, parse, unversioned};
 use crate::learn::progress::{ProgressFileIntegrity, RECORD_MAX};
 use crate::learn::stored_progress::StoredProgress;
 
@@ -38,6 +40,8 @@ pub struct GradedFile {
     is_by_name: bool,
     /// The items that have changed since the student worked on them.
     edits: Vec<ItemEdit>,
+    /// The points for an earlier version that asked other things, scaled to this one. The grade is then blank.
+    pub(super) scaled_points: Option<u32>,
 }
 
 impl GradedFile {
@@ -69,6 +73,7 @@ pub struct ClassGrades {
     /// Where students have done a lesson with this file's name and these steps.
     pub addresses: Vec<String>,
     identity: LessonProgressMatcher,
+    pub(super) archive: Vec<ArchivedVersion>,
     /// The flaws of the lesson, and remarks on the names of the files.
     remarks: Vec<LocalizedText>,
 }
@@ -85,6 +90,7 @@ impl ClassGrades {
         }
 
         let identity = LessonProgressMatcher::of(file, text, &lesson);
+        let archive = ArchivedVersion::list(file, &lesson);
         let title = lesson.title.clone();
         let flaws = list_key_flaws(&lesson);
         let remarks = flaws.iter().map(|flaw| say!("grade-flawed-lesson", flaw = flaw.to_string())).collect();
@@ -96,6 +102,7 @@ impl ClassGrades {
             title,
             addresses: Vec::new(),
             identity,
+            archive,
             remarks,
         })
     }
@@ -103,6 +110,7 @@ impl ClassGrades {
     /// Says where students opened the lesson, such as `course/week2/quiz.md`. Work at other addresses then never counts.
     pub fn set_address(&mut self, address: &str) {
         self.identity.set_address(address);
+        self.archive.retain(|it| unversioned(it.name) == address);
     }
 
     /// Says what the teacher has decided about changed questions, before files are added.
@@ -183,19 +191,42 @@ impl ClassGrades {
 
     /// Marks a student's work on this lesson as one column of a course. `None` if they have not begun it.
     pub(super) fn mark_work(&self, column: usize, saved: &StoredProgress) -> Option<MarkedWork> {
-        let (work, notes) = match self.identity.find(saved, &self.assignment) {
-            Ok(found) => {
-                let mut row = GradedFile::default();
-                row.notes.extend(found.uncertainty_note.map(String::from));
-                self.enter_grade(found.work, &mut row);
-                (self.mark(&row), row.notes)
-            }
+        let (work, notes) = match self.grade_best_version(saved) {
+            Ok(row) => (self.mark(&row), row.notes),
             Err(why) if self.identity.is_begun(saved) => {
                 (MarkedWork::default(), vec![say!("grade-not-graded", why).into()])
             }
             Err(_) => return None,
         };
         Some(MarkedWork { column, notes, ..work })
+    }
+
+    /// Grades each version of the lesson that a student has worked in, and returns the best.
+    fn grade_best_version(&self, saved: &StoredProgress) -> Result<GradedFile, LocalizedText> {
+        let today = self.identity.find(saved, &self.assignment).map(|found| {
+            let notes = found.uncertainty_note.map(String::from).into_iter().collect();
+            let mut row = GradedFile { notes, is_by_name: found.is_by_name, ..GradedFile::default() };
+            self.enter_grade(found.work, &mut row);
+            row
+        });
+        let earlier = self.archive.iter().filter_map(|version| self.grade_archived(version, saved));
+        earlier.chain(today.clone()).max_by_key(|row| self.total(row).unwrap_or(u32::MAX)).map_or(today, Ok)
+    }
+
+    fn grade_archived(&self, version: &ArchivedVersion, saved: &StoredProgress) -> Option<GradedFile> {
+        let grade = version.grade(&saved.record)?;
+        if version.has_key_of(&self.assignment) {
+            let notes = self.explain_tasks(&grade).into_iter().map(String::from).collect();
+            return Some(GradedFile { grade: Some(grade), notes, ..GradedFile::default() });
+        }
+
+        let (points, most) = sum_points(&version.assignment, &grade);
+        Some(GradedFile {
+            grade: Some(self.assignment.grade(&Default::default())),
+            scaled_points: Some((points * self.most_points() + most / 2) / most.max(1)),
+            notes: vec![say!("grade-earlier-version", points, most).into()],
+            ..GradedFile::default()
+        })
     }
 
     /// Grades a student's work, and adds the notes on its items.
@@ -224,7 +255,8 @@ impl ClassGrades {
 
     /// An excused item earns its points, since a gradebook has one maximum for the whole class.
     fn earned(&self, row: &GradedFile, grade: &StudentGrade) -> u32 {
-        self.points(grade).0 + row.excused().map(|edit| self.worth(edit)).sum::<u32>()
+        row.scaled_points.unwrap_or(self.points(grade).0)
+            + row.excused().map(|edit| self.worth(edit)).sum::<u32>()
     }
 
     /// Lists the uncertain items that are worth points, as their steps and whether they are tasks.
@@ -276,15 +308,9 @@ impl ClassGrades {
             }
         }
 
-        let MatchedLessonProgress { work, uncertainty_note, is_by_name } =
-            self.identity.find(&saved, &self.assignment)?;
-        row.is_by_name = is_by_name;
-        row.notes = uncertainty_note
-            .into_iter()
-            .chain(Self::explain_digest(&saved, &text))
-            .map(String::from)
-            .collect();
-        self.enter_grade(work, row);
+        let mut graded = self.grade_best_version(&saved)?;
+        graded.notes.splice(..0, Self::explain_digest(&saved, &text).map(String::from));
+        *row = GradedFile { file: std::mem::take(&mut row.file), student: saved.student(), ..graded };
         Ok(())
     }
 
@@ -305,7 +331,8 @@ impl ClassGrades {
     /// Returns statistics for each question.
     #[must_use]
     pub fn question_statistics(&self) -> Vec<QuizQuestionStatistics> {
-        self.assignment.items(&self.rows.iter().filter_map(|row| row.grade.clone()).collect::<Vec<_>>())
+        let rows = self.rows.iter().filter(|row| row.scaled_points.is_none());
+        self.assignment.items(&Vec::from_iter(rows.filter_map(|row| row.grade.clone())))
     }
 }
 

@@ -11,39 +11,8 @@ use crate::learn::edits::{CarriedWork, Decisions, StoredWork, is_related};
 use crate::learn::grade::AssignmentGrader;
 use crate::learn::lesson::{Lesson, ShownLesson, parse, unversioned, without_solutions};
 use crate::learn::progress::LessonProgress;
+use crate::learn::released_lessons::{find_first_version, list_former_titles};
 use crate::learn::stored_progress::StoredProgress;
-
-/// The lessons of release 53864b0, whose progress has no version, each with the version that it had.
-const RELEASED: &str = "\
-    commit@960e564f consistency@31fa1c58 deadlock@dafd9509 decree@ad8f4f02 disk@d778db74 disruption@be46ee54 \
-    figure-7@10135fb7 figure-8@55a2832e honest-loss@f2f14296 late-justice@b0beee15 lost-write@df668a15 \
-    majority@7fb87b25 membership@3fdbfce9 missing-and-extra@e481723a old-bug@debb94ac once@c437b420 \
-    only-one@67253634 order@7756db73 pipelining@bbf30d2c reads@79bcd680 repair@af7afa74 replaced@331a551d \
-    sabotage@4dc40919 safe@e16823a5 same-index@770a2b99 snapshots@b595d32b split@701fb0a2 \
-    stale-read@a75bc718 study-after@6f48bfbc study-before@e0dab6f0 three-kings@4d44563b transfer@50e261cd \
-    twice@4dd0aca4 two-kings@8df80f4c votes@cf80365c winners@2fd2e1c1";
-
-/// The titles of built-in lessons up to release 702f7203, in both languages, by version. Work on a copy of a
-/// lesson is stored under its title.
-const FORMER_TITLES: [(&str, [&str; 2]); 17] = [
-    ("b425dfd5", ["Across a continent", "横跨大陆"]),
-    ("dafd9509", ["Nobody wins, three times", "三次都没有胜者"]),
-    ("ad8f4f02", ["The dead king's decree", "已故国王的法令"]),
-    ("c125f478", ["Seven logs, eight terms", "七份日志，八个任期"]),
-    ("f2f14296", ["An honest loss", "正当的丢失"]),
-    ("b0beee15", ["Late justice", "迟来的提交"]),
-    ("df668a15", ["The lost write", "丢失的写入"]),
-    ("430ae27b", ["Missing and extra", "既缺少又多余"]),
-    ("debb94ac", ["The bug of 2015", "2015 年的错误"]),
-    ("67253634", ["The only candidate", "唯一的人选"]),
-    ("331a551d", ["A majority isn't enough", "仅有多数派还不够"]),
-    ("4dc40919", ["Sabotage", "破坏"]),
-    ("770a2b99", ["One place, two promises", "一个位置，两个承诺"]),
-    ("a75bc718", ["Yesterday's news", "昨天的新闻"]),
-    ("4d44563b", ["Three kings", "三个国王"]),
-    ("4dd0aca4", ["Twice", "两次"]),
-    ("8df80f4c", ["Two kings", "两个国王"]),
-];
 
 /// The names under which progress in a lesson is stored.
 #[derive(Debug)]
@@ -98,9 +67,8 @@ fn split_version(stored: &str) -> (&str, Option<&str>) {
 impl LessonProgressMatcher {
     pub(super) fn of(file: &str, text: &str, lesson: &Lesson) -> LessonProgressMatcher {
         let versions = [lesson.version.clone(), lesson.students_version.clone()];
-        let former = FORMER_TITLES.iter().filter(|(version, _)| *version == lesson.version);
         let titles =
-            former.flat_map(|(_, titles)| *titles).chain([lesson.title.as_str()]).map(title_suffix).collect();
+            list_former_titles(&lesson.version).chain([lesson.title.as_str()]).map(title_suffix).collect();
         let own_names =
             [Ok(text.into()), without_solutions(text)].iter().flatten().map(|it| name_of(it)).collect();
         LessonProgressMatcher {
@@ -243,11 +211,7 @@ impl LessonProgressMatcher {
                 .or(has_title.then_some(LessonMatchStrength::SameName));
         }
 
-        let released = || RELEASED.split(' ').map(split_version).find(|(released, _)| *released == name);
-        let has_steps = match version {
-            Some(_) => self.has_version(version),
-            None => released().map_or(fits, |(_, version)| self.has_version(version)),
-        };
+        let has_steps = version.or(find_first_version(name)).map_or(fits, |it| self.has_version(Some(it)));
 
         let address = NormalisedLessonPath::of(name);
         let is_replaced = || address == self.file && saved.shown(stored).is_some();

@@ -7,6 +7,7 @@
 // The unit tests are native. Only `tests/browser` runs in WebAssembly.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
+mod archived_lessons;
 mod assignments;
 mod class_edits;
 mod course_grader;
@@ -33,6 +34,7 @@ mod workbook;
 mod zip_reader;
 mod zip_writer;
 
+pub use archived_lessons::read_archived;
 pub use assignments::{AssignmentName, BuiltInReader, list_assignments};
 pub use class_edits::ClassEdit;
 pub use course_grader::{CourseGrader, ServerFinder};

@@ -212,7 +212,7 @@ pub fn run_arguments(text: &str) -> Result<RunArguments, String> {
     let setup = Setup { servers, seed: asked.seed, options, rules_off: asked.rules_off };
     let start = match asked.start {
         StartState::State(typed) => StartState::State(crate::sim::notation::start_text(&typed)),
-        empty => empty,
+        other => other,
     };
 
     let beginning = RunArguments { setup, start };

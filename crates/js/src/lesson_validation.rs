@@ -82,7 +82,7 @@ fn checked(
     let links =
         lesson.links.iter().filter(|(_, address)| published.links.iter().any(|(_, other)| other == address));
     Ok(LessonValidationResult {
-        is_strict: lesson.is_strict(),
+        is_strict: lesson.is_strict,
         links: links.cloned().collect(),
         text,
         has_solutions: !published.is_assignment

@@ -19,6 +19,7 @@ pub mod lesson_recorder;
 pub mod markdown;
 pub mod page_address;
 pub mod progress;
+pub mod released_lessons;
 pub mod rule_pairs_report;
 pub mod run_report;
 pub mod stored_progress;

@@ -358,6 +358,7 @@ impl Node {
             Timer::LeaseA | Timer::LeaseB => self.on_lease_timeout(timer),
             Timer::Transfer => self.on_transfer_timeout(step),
             Timer::CatchUp => self.on_catch_up_timeout(step),
+            Timer::Custom => {}
         }
     }
 

@@ -279,12 +279,16 @@ pub enum Timer {
     Transfer,
     /// A new server that takes longer than this for a round is not yet caught up (D4.2.1).
     CatchUp,
+    /// A timer of the program around a node, which the node neither sets nor acts on.
+    // Digests of actions include this name, and earlier releases used the quorum timer instead.
+    #[serde(rename(serialize = "quorum"), skip_deserializing)]
+    Custom,
 }
 
 impl Timer {
     /// All timers, in the order in which they fire if due at the same instant. Leases and stickiness expire
     /// first, so that no other handler relies on them.
-    pub const ALL: [Timer; 8] = [
+    pub const ALL: [Timer; 9] = [
         Timer::LeaseA,
         Timer::LeaseB,
         Timer::Stickiness,
@@ -293,6 +297,7 @@ impl Timer {
         Timer::Quorum,
         Timer::Transfer,
         Timer::CatchUp,
+        Timer::Custom,
     ];
 
     /// Returns this timer's index in [`Timer::ALL`].
@@ -307,6 +312,7 @@ impl Timer {
             Timer::Quorum => 5,
             Timer::Transfer => 6,
             Timer::CatchUp => 7,
+            Timer::Custom => 8,
         }
     }
 

@@ -11,9 +11,9 @@ mod checkpoints;
 pub mod compare;
 mod digest;
 pub mod event_replay;
+pub mod guest_steps;
 pub mod link;
 mod navigation;
-pub mod recorded_guest_steps;
 mod recorded_run_inputs;
 mod replay_cursor;
 mod replay_verification;
@@ -21,6 +21,7 @@ mod run_document;
 pub mod saved_run_list;
 mod start_blame;
 mod state_dump;
+mod stored;
 pub mod term_history;
 mod time_series;
 mod undo_entry;
@@ -31,13 +32,14 @@ mod worker_guest_sync;
 pub use branch::{Branch, BranchId};
 pub use digest::digest_event;
 pub use recorded_run_inputs::{
-    ACTIONS_MAX, FORMAT, RUN_US_MAX, Recording, RecordingError, RunTimestamp, SEMANTICS, StartState,
-    TEXT_MAX, TimedAction,
+    ACTIONS_MAX, RUN_US_MAX, Recording, RecordingError, RunTimestamp, SEMANTICS, StartState, TEXT_MAX,
+    TimedAction,
 };
 pub use run_document::{
     BRANCHES_MAX, BranchData, CAPTION_MAX, CAPTIONS_MAX, Caption, DOCUMENT, DOCUMENT_ACTIONS_MAX, DigestMark,
     DocumentError, InitialPlayback, MARKS_MAX, NAME_MAX, RunDocument,
 };
+pub use stored::FORMAT;
 pub use unsaved_action_journal::{ActionJournal, JournalPlaybackPosition};
 pub use untraced_replay::{StoppableReplayObserver, UntracedReplayResult, moment, play};
 
@@ -357,8 +359,8 @@ impl Run {
         let Checkpoint { mut world, checker, digest, actions } = checkpoint.clone();
 
         // The recording may hold guests' steps that arrived after the checkpoint was taken.
-        if let Some(answers) = recorded_guest_steps::from_start_state(&recording.start) {
-            world.attach_guests(world.guest_ids(), Arc::new(answers));
+        if let Some(guests) = recording.start.guests() {
+            world.attach_guests(world.guest_ids(), Arc::clone(&guests.steps) as _);
         }
 
         let done = recording.actions.iter().take(actions).cloned().collect();

@@ -65,6 +65,7 @@ deed-timer = { $timer ->
     [election] election
     [heartbeat] heartbeat
     [quorum] quorum
+    [custom] own
     [stickiness] stickiness
     [lease] lease
     [transfer] transfer

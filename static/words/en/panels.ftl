@@ -956,6 +956,7 @@ panel-line-durable = On disk up to
 panel-line-election-timer = Election timer
 panel-line-heartbeat-timer = Heartbeat timer
 panel-line-quorum-timer = CheckQuorum timer
+panel-line-custom-timer = Custom timer
 panel-line-transfer-timer = Transfer timeout
 panel-line-catch-up-timer = Catch-up round timeout
 panel-expires = expires at { $at }, reset at { $reset } { $why ->

@@ -251,6 +251,7 @@ grade-uncertain = { $count ->
    *[other] steps { $steps } have
 } no mark, so there is no total; the rest earns { $points }
 grade-edit = { $title }, { $edit } Files: { $files }.
+grade-earlier-version = did an earlier version of this lesson and earned { $points } of { $most } there; the total is scaled to this version
 grade-excused = excused from the new { -edit-noun } in step { $step }, and given its { $points ->
     [one] point
    *[other] { $points } points

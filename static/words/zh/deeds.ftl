@@ -63,6 +63,7 @@ deed-timer = { $timer ->
     [election] 选举
     [heartbeat] 心跳
     [quorum] 多数派检查
+    [custom] 自定义
     [stickiness] 粘性
     [lease] 租约
     [transfer] 领导权转移

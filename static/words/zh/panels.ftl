@@ -846,6 +846,7 @@ panel-line-durable = 已落盘到
 panel-line-election-timer = 选举定时器
 panel-line-heartbeat-timer = 心跳定时器
 panel-line-quorum-timer = CheckQuorum 定时器
+panel-line-custom-timer = 自定义定时器
 panel-line-transfer-timer = 领导权转移超时
 panel-line-catch-up-timer = 追赶轮次超时
 panel-expires = 于 { $at } 到期，{ $reset } 因{ $why ->

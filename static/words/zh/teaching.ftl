@@ -234,6 +234,7 @@ grade-uncertain = { $count ->
    *[other] 第 { $steps } 步
 }没有分数，因此没有总分；其余部分得 { $points } 分
 grade-edit = { $title }，{ $edit }文件数：{ $files }。
+grade-earlier-version = 完成的是本课的较早版本，得 { $points } 分（满分 { $most }）；总分已按本版本折算
 grade-excused = 第 { $step } 步的新{ -edit-noun }免做，并获得该题的 { $points ->
    *[other] { $points } 分
 }

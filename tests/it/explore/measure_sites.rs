@@ -137,7 +137,7 @@ fn the_last_heartbeat_before_a_failover_travels_over_the_sites_links() {
         Vec::from_iter(world.servers().iter().map(|server| server.up)),
         [true, true, false, false, true]
     );
-    assert_eq!(SiteLayout::from_world(&world), SiteLayout::parse("2+2+1", None, 5).ok());
+    assert_eq!(world.sites().cloned(), SiteLayout::parse("2+2+1", None, 5).ok());
 }
 
 #[test]

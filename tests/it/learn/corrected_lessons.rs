@@ -1,9 +1,9 @@
 //! Built-in lessons whose commands differ from those of release 702f7203 keep their versions and marks.
 
-use super::lessons::text;
+use super::lessons::oldest_text;
 use wavetank::learn::grade::{AssignmentGrader, TaskGradingOutcome};
 use wavetank::learn::lesson::parse;
-use wavetank::learn::progress::{LessonProgress, SubmittedSolution};
+use wavetank::learn::progress::{LessonProgress, Solution, SubmittedSolution};
 
 /// A lesson, a part of its text, and what the release has there.
 const CORRECTIONS: [(&str, &str, &str); 7] = [
@@ -22,7 +22,7 @@ const CORRECTIONS: [(&str, &str, &str); 7] = [
 
 /// The lesson as release a6c231f0 has it.
 fn read_without_votes(name: &str) -> String {
-    text("en", name).replace(" v1", "").replace(" v2", "")
+    oldest_text(name).replace(" v1", "").replace(" v2", "")
 }
 
 fn read_released(name: &str) -> String {
@@ -38,6 +38,11 @@ fn create_grader(text: &str) -> AssignmentGrader {
     AssignmentGrader::new(lesson).unwrap()
 }
 
+fn start_of(work: &SubmittedSolution) -> Option<&str> {
+    let Solution::Run { run, .. } = &work.solution else { panic!("{work:?}") };
+    run.start.shorthand()
+}
+
 /// Solves each task with its first solution.
 fn solve(text: &str) -> LessonProgress {
     let lesson = parse(text).unwrap();
@@ -47,7 +52,11 @@ fn solve(text: &str) -> LessonProgress {
         let from = run.world().events();
         step.solutions[0].perform(&mut run).unwrap();
         let goals = (0..step.goals.len()).collect();
-        progress.works.push(SubmittedSolution { step: at, goals, from, run: run.recording().into() });
+        progress.works.push(SubmittedSolution {
+            step: at,
+            goals,
+            solution: Solution::Run { from, run: run.recording().into() },
+        });
     }
     progress
 }
@@ -56,7 +65,7 @@ fn solve(text: &str) -> LessonProgress {
 fn the_versions_and_right_answers_are_the_released_ones() {
     for name in ["figure-8", "order", "repair", "study-after", "study-before"] {
         let [then, later, now] =
-            [read_released(name), read_without_votes(name), text("en", name)].map(|text| {
+            [read_released(name), read_without_votes(name), oldest_text(name)].map(|text| {
                 let lesson = parse(&text).unwrap();
                 (lesson.version, lesson.students_version, create_grader(&text).questions)
             });
@@ -67,7 +76,7 @@ fn the_versions_and_right_answers_are_the_released_ones() {
 #[test]
 fn runs_from_either_start_state_earn_their_marks_but_not_in_another_lesson() {
     for (name, tasks) in [("figure-8", 2), ("order", 2), ("repair", 1)] {
-        let [then, later, now] = [read_released(name), read_without_votes(name), text("en", name)];
+        let [then, later, now] = [read_released(name), read_without_votes(name), oldest_text(name)];
         for (students, teachers) in [(&then, &now), (&now, &then), (&later, &now), (&now, &later)] {
             let progress = solve(students);
             let grader = create_grader(teachers);
@@ -78,7 +87,7 @@ fn runs_from_either_start_state_earn_their_marks_but_not_in_another_lesson() {
                 &format!("{teachers}\n---\n\nOne more step.\n").replace("inserted: 10", "inserted: 12"),
             );
             let expected = progress.works.iter().zip(solve(teachers).works).map(|(work, own)| {
-                if work.run.start == own.run.start {
+                if start_of(work) == start_of(&own) {
                     TaskGradingOutcome::Reached
                 } else {
                     TaskGradingOutcome::Elsewhere

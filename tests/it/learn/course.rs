@@ -1,7 +1,7 @@
 //! Tests the course as a whole: terms are introduced before use, steps need no menu, and practice questions
 //! explain each case.
 
-use super::lessons::{EARLIER, OPENING, course_names, names, text};
+use super::lessons::{OPENING, course_names, names, text};
 use wavetank::learn::lesson::{AnswerKind, InlineSpan, LEVEL_MAX, parse, question, without_solutions};
 
 /// Returns a lesson's prose in lowercase.
@@ -175,22 +175,6 @@ fn no_position_and_no_length_gives_the_answer_away() {
             scores.iter().all(|score| (score - chance).abs() <= 15.0),
             "{language}: {scores:?} against {chance}"
         );
-    }
-}
-
-/// Stored answers, links to steps and submitted files depend on the lessons' versions. Changing one needs a
-/// migration.
-#[test]
-fn every_lesson_has_the_version_and_steps_that_were_released() {
-    let released = include_str!("../../golden/lesson_versions.txt");
-    for (name, _) in EARLIER {
-        assert!(released.lines().any(|line| line.starts_with(&format!("{name} "))), "{name}");
-    }
-    for line in released.lines() {
-        let name = line.split(' ').next().unwrap();
-        let lesson = parse(&text("en", name)).unwrap();
-        let steps = lesson.steps.iter().take_while(|step| step.inserted_as.is_none()).count();
-        assert_eq!(format!("{name} {} {steps}", lesson.version), line);
     }
 }
 

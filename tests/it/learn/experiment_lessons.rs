@@ -4,7 +4,7 @@ use std::sync::Arc;
 use wavetank::explore::measure::Experiment;
 use wavetank::learn::grade::{AssignmentGrader, TaskGradingOutcome};
 use wavetank::learn::lesson::{judge, parse, without_solutions};
-use wavetank::learn::progress::{LessonProgress, SubmittedSolution};
+use wavetank::learn::progress::{LessonProgress, Solution, SubmittedSolution};
 use wavetank::sim::Setup;
 use wavetank::timeline::{Recording, StartState};
 
@@ -115,10 +115,19 @@ fn grading_measures_the_students_number_again() {
     let assignment = AssignmentGrader::new(lesson).unwrap();
     let grade = |from| {
         let run = Arc::new(Recording::new(Setup::new(3, 9), StartState::Empty));
-        let works = vec![SubmittedSolution { step: 1, goals: vec![0], from, run }];
-        let progress = LessonProgress { works, reached: vec![(1, 0)], ..LessonProgress::default() };
-        assert!(assignment.fits(&progress));
-        assignment.grade(&progress).tasks.remove(0)
+        // Up to 0.7, a position was stored beside a run.
+        let [now, then] = [Solution::Slider(from), Solution::Run { from, run }].map(|solution| {
+            let works = vec![SubmittedSolution { step: 1, goals: vec![0], solution }];
+            let progress = LessonProgress { works, reached: vec![(1, 0)], ..LessonProgress::default() };
+            assert_eq!(
+                serde_json::from_str::<LessonProgress>(&serde_json::to_string(&progress).unwrap()).unwrap(),
+                progress
+            );
+            assert!(assignment.fits(&progress));
+            assignment.grade(&progress).tasks.remove(0)
+        });
+        assert_eq!(now, then);
+        now
     };
     assert_eq!(
         [10, 11, 5].map(grade),

@@ -35,7 +35,7 @@ fn take(run: &mut Run, leader: u8, text: &str) {
 
 /// Notes that a part of the figure ends here.
 fn part(run: &Run, name: &str, captions: &mut Vec<Caption>) {
-    captions.push(Caption { until: run.world().events(), text: name.into() });
+    captions.push(Caption { until: run.world().events(), headline: name.into(), detail: String::new() });
 }
 
 /// Replicates until each follower's log is `wanted`.

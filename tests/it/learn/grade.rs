@@ -5,7 +5,7 @@ use std::sync::Arc;
 use wavetank::learn::grade::{AssignmentGrader, StudentGrade, TaskGradingOutcome};
 use wavetank::learn::lesson::{LessonScript, parse};
 use wavetank::learn::progress::{
-    CourseProgress, LessonProgress, ProgressFileIntegrity, RecordedAnswer, SubmittedSolution,
+    CourseProgress, LessonProgress, ProgressFileIntegrity, RecordedAnswer, Solution, SubmittedSolution,
 };
 use wavetank::learn::stored_progress::StoredProgress;
 use wavetank::timeline::{Recording, Run};
@@ -30,8 +30,7 @@ fn done(text: &str, choose: impl Fn(usize, usize) -> usize) -> LessonProgress {
             progress.works.push(SubmittedSolution {
                 step: number,
                 goals,
-                from,
-                run: Arc::new(run.recording()),
+                solution: Solution::Run { from, run: Arc::new(run.recording()) },
             });
         }
     }
@@ -68,7 +67,11 @@ fn honest_and_tampered_exports_of_every_lesson_get_the_right_verdict() {
             step.play_predicted_event(&mut begun).unwrap();
             let mut verdict_from = |run: Recording, from: u64| {
                 let goals = (0..step.goals.len()).collect();
-                let works = vec![SubmittedSolution { step: number, goals, from, run: Arc::new(run) }];
+                let works = vec![SubmittedSolution {
+                    step: number,
+                    goals,
+                    solution: Solution::Run { from, run: Arc::new(run) },
+                }];
                 let record = CourseProgress {
                     lessons: vec![LessonProgress { works, ..LessonProgress::default() }],
                     ..CourseProgress::default()
@@ -134,8 +137,11 @@ fn a_run_earns_nothing_without_the_opening_commands_or_with_other_rules_or_tools
         let mut run = Run::new(lesson.opening(0).unwrap().world().setup()).unwrap();
         let lines: Vec<String> = commands.split("; ").map(String::from).collect();
         LessonScript::read(&lines).unwrap().perform(&mut run).unwrap();
-        let works =
-            vec![SubmittedSolution { step: 0, goals: vec![0], from: 0, run: Arc::new(run.recording()) }];
+        let works = vec![SubmittedSolution {
+            step: 0,
+            goals: vec![0],
+            solution: Solution::Run { from: 0, run: Arc::new(run.recording()) },
+        }];
         assert_eq!(
             assignment.grade(&LessonProgress { works, ..LessonProgress::default() }).tasks,
             [outcome],

@@ -9,6 +9,7 @@ use wavetank::learn::figure2::{PARTS, SOURCES, excerpts};
 use wavetank::learn::lesson::{
     GeneratedQuizQuestion, InlineSpan, LEVEL_MAX, Lesson, LessonStartBlock, judge, parse, question, shorten,
 };
+use wavetank::learn::released_lessons::list_versions;
 use wavetank::raft::Rules;
 use wavetank::sim::notation::{self, ServerShorthand};
 use wavetank::timeline::{Run, StartState};
@@ -67,6 +68,7 @@ const LANGUAGES: [&str; 2] = ["en", "zh"];
 
 const COURSE_FOLDER: &str = "static/lessons";
 const EARLIER_FOLDER: &str = "static/earlier-lessons";
+const ARCHIVE_FOLDER: &str = "static/archived-lessons";
 
 fn folder(root: &str, language: &str) -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(root).join(language)
@@ -78,6 +80,40 @@ fn folder_of(name: &str) -> &'static str {
 
 pub(super) fn text(language: &str, name: &str) -> String {
     fs::read_to_string(folder(folder_of(name), language).join(format!("{name}.md"))).expect(name)
+}
+
+fn archived_text(language: &str, name: &str) -> Option<String> {
+    fs::read_to_string(folder(ARCHIVE_FOLDER, language).join(format!("{name}.md"))).ok()
+}
+
+/// The English text of a lesson's oldest version.
+pub(super) fn oldest_text(name: &str) -> String {
+    archived_text("en", list_versions(name).next().unwrap()).unwrap_or_else(|| text("en", name))
+}
+
+/// `static/README.md` says how to archive a version.
+#[test]
+fn every_version_of_a_lesson_is_listed_and_all_but_todays_are_archived() {
+    let today = names().map(|name| (lesson("en", name).progress_name(name), list_versions(name).last()));
+    let missing = today.filter(|(today, listed)| Some(today.as_str()) != *listed).map(|(today, _)| today);
+    assert_eq!(Vec::from_iter(missing), [""; 0], "add these to versions.txt");
+
+    let mut count = 0;
+    for name in names() {
+        let mut versions = Vec::from_iter(list_versions(name));
+        versions.pop();
+        for (version, language) in versions.iter().flat_map(|it| LANGUAGES.map(|language| (it, language))) {
+            let archived = parse(&archived_text(language, version).expect(version)).unwrap();
+            assert_eq!(archived.progress_name(name), *version, "{language}");
+            count += 1;
+        }
+    }
+    assert_eq!(count, LANGUAGES.iter().flat_map(|it| read_visible(folder(ARCHIVE_FOLDER, it))).count());
+}
+
+#[test]
+fn the_course_is_in_format_3() {
+    assert_eq!(Vec::from_iter(course_names().filter(|name| !lesson("en", name).is_strict)), [""; 0]);
 }
 
 fn lesson(language: &str, name: &str) -> Lesson {

@@ -15,7 +15,7 @@ type LessonStepRef = (&'static str, usize);
 type MisconceptionCoverage = (&'static str, LessonStepRef, LessonStepRef, LessonStepRef, &'static str);
 
 const BELIEFS: [MisconceptionCoverage; 21] = [
-    ("An entry on a majority is committed", ("figure-8", 4), ("figure-8", 5), ("final-quiz", 9), "replaced"),
+    ("An entry on a majority is committed", ("figure-8", 4), ("figure-8", 6), ("final-quiz", 9), "replaced"),
     (
         "The longest log wins",
         ("election-restriction", 3),
@@ -42,7 +42,7 @@ const BELIEFS: [MisconceptionCoverage; 21] = [
     (
         "Entries that are not committed disappear with their leader",
         ("partitions", 4),
-        ("figure-8", 7),
+        ("figure-8", 8),
         ("final-quiz", 7),
         "same-index",
     ),
@@ -165,7 +165,7 @@ const TOPICS: [MisconceptionCoverage; 8] = [
         "lab:logSurvivesCrash",
     ),
     ("Old leaders", ("study-before", 7), ("elections", 6), ("study-after", 7), "decree"),
-    ("What can be applied", ("study-before", 8), ("figure-8", 7), ("study-after", 8), "replaced"),
+    ("What can be applied", ("study-before", 8), ("figure-8", 8), ("study-after", 8), "replaced"),
     (
         "A leader that leaves",
         ("study-before", 9),

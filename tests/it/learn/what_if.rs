@@ -74,7 +74,11 @@ fn a_line_for_several_servers_has_no_detail_about_only_one() {
 #[test]
 fn each_line_has_its_own_outcome() {
     let played = Transcript::play(&start::sample()).unwrap();
-    let headlines = Vec::from_iter((1..played.lines.len()).map(|at| played.caption(at).store(0).text));
+    let headlines = Vec::from_iter(
+        (1..played.lines.len())
+            .map(|at| played.caption(at).until(0))
+            .map(|it| it.headline + "\n" + &it.detail),
+    );
     for (headline, part) in headlines.iter().zip([
         "S1 becomes leader",
         "x = 1",
@@ -97,7 +101,7 @@ fn a_line_names_all_its_servers_and_a_round_has_an_outcome_even_if_nothing_moves
     );
     assert_eq!(played.lines[3].words[0], "S4 crashes. S5 crashes.");
     assert_eq!(play("elect S1; crash S1 S2").lines[1].words, ["S1 crashes. S2 crashes."], "S2 was no leader");
-    assert!(played.captions().last().unwrap().text.contains("S1 steps down"));
+    assert!(format!("{:?}", played.captions().last()).contains("S1 steps down"));
 }
 
 #[test]
@@ -178,7 +182,8 @@ fn a_script_stops_before_an_impossible_line_and_keeps_the_rest() {
 fn comments_lead_the_captions_unless_they_are_part_of_a_value() {
     let played =
         play("# First; # Then?; elect S1; expect leaders = 1; propose S1 x = '1 # kept'; crash S1 # Gone");
-    let captions = Vec::from_iter(played.captions().into_iter().map(|step| step.text));
+    let captions =
+        Vec::from_iter(played.captions().into_iter().map(|step| step.headline + "\n" + &step.detail));
     assert!(captions[0].starts_with("First.\nThen? S1 becomes leader"), "{captions:?}");
     assert!(captions[1].starts_with("S1") && captions[1].contains("1 # kept"), "{captions:?}");
     assert!(captions[2].starts_with("Gone.\nS1 crashes"), "{captions:?}");

@@ -348,7 +348,11 @@ fn branch() -> RunDocument {
         name: "Quiet".into(),
         parent: Some(0),
         fork,
-        captions: vec![Caption { until: fork, text: "So far both are the same.".into() }],
+        captions: vec![Caption {
+            until: fork,
+            headline: "So far both are the same.".into(),
+            detail: String::new(),
+        }],
         ..with_marks(other.recording(), &[mark(&other)]).branches.remove(0)
     });
     document.current = 1;
@@ -411,7 +415,7 @@ fn a_golden_link_holds_the_run_that_its_name_says() {
     );
     let branch = opened("a branch with captions");
     assert!(branch.open.playing && branch.open.events.is_some_and(|events| events > 0));
-    assert_eq!(branch.branches[0].captions[0].text, "So far both are the same.");
+    assert_eq!(branch.branches[0].captions[0].headline, "So far both are the same.");
     assert!(branch.name.contains("<b>quiet</b>"), "text stays text");
     assert_eq!(opened("session of 500").branches[0].recording.actions.len(), 500);
     let off = opened("every rule off").branches[0].recording.setup.rules_off;

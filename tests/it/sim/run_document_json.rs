@@ -29,7 +29,7 @@ fn document() -> RunDocument {
         fork: 12,
         recording: Recording { actions: Vec::new(), ..recording() },
         marks: Vec::new(),
-        captions: vec![Caption { until: 30, text: "S1 leads.".into() }],
+        captions: vec![Caption { until: 30, headline: "S1 leads.".into(), detail: String::new() }],
     });
     document.script = Some("# Why?\ncrash S1\n".into());
     document.current = 1;

@@ -369,8 +369,9 @@ fn a_recording_that_was_cut_off_is_refused_wherever_the_cut_is() {
 
 #[test]
 fn a_recording_of_a_newer_version_is_refused_whatever_else_is_in_it() {
-    let newer = format!("{{\"format\":{},\"dreams\":[1,2],\"setup\":\"?\"}}", FORMAT + 1);
-    assert_eq!(Recording::from_json(&newer), Err(RecordingError::Newer(FORMAT + 1)));
+    let newer = format!("{{\"format\":{},\"dreams\":[1,2],\"setup\":\"?\"}}", FORMAT + 2);
+    assert_eq!(Recording::from_json(&newer), Err(RecordingError::Newer(FORMAT + 2)));
+    assert_eq!(changed("\"format\": 1", "\"format\": 2"), Err(RecordingError::Newer(2)), "it has no guests");
     assert!(RecordingError::Newer(9).to_string().contains("only reads formats up to"));
     assert!(matches!(changed("\"format\": 1", "\"format\": 0"), Err(RecordingError::NoFormat)));
     assert!(matches!(changed("\"format\": 1", "\"format\": -1"), Err(RecordingError::Unreadable(_))));

@@ -112,7 +112,7 @@ fn document() -> Value {
         fork: 4,
         recording,
         marks: vec![DigestMark { events: 3, digest: wavetank::sim::Digest(12345) }],
-        captions: vec![Caption { until: 9, text: "What happens.".into() }],
+        captions: vec![Caption { until: 9, headline: "What happens.".into(), detail: String::new() }],
     });
     document.current = 1;
     let mut value = serde_json::to_value(document).unwrap();

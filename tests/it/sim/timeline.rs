@@ -322,7 +322,7 @@ fn a_run_that_replays_differently_says_from_where_on() {
 fn an_added_recording_is_a_branch_once() {
     let mut timeline = busy();
     let recording = timeline.recording().clone();
-    let caption = || vec![Caption { until: 10, text: "Ten events".into() }];
+    let caption = || vec![Caption { until: 10, headline: "Ten events".into(), detail: String::new() }];
     let same = timeline.add(&recording, "The same", caption()).expect("it makes a run");
     assert_eq!(same, timeline.branch().id());
     assert_eq!(timeline.branch().captions().len(), 1);

@@ -201,6 +201,7 @@ fn timer_name(timer: Timer) -> &'static str {
         Timer::LeaseA | Timer::LeaseB => "lease",
         Timer::Transfer => "transfer",
         Timer::CatchUp => "catchUp",
+        Timer::Custom => "custom",
     }
 }
 

@@ -1,6 +1,6 @@
-//! A caption's two parts, and how a stored [`Caption`] holds them in its one text.
+//! A caption's two parts, as whole sentences.
 
-use super::formatting::{list_spelled_sentences, sentence_separator, split_headline};
+use super::formatting::{list_spelled_sentences, sentence_separator};
 use crate::i18n::{DefaultNameSpelling, LocalizedText, LocalizedTextArgument, NameSpellingStyle, say};
 use crate::timeline::{CAPTION_MAX, Caption};
 use serde::{Deserialize, Serialize};
@@ -47,20 +47,18 @@ impl CaptionText {
         CaptionText { headline: first.into(), detail: format!("{rest} {}", self.detail).trim_end().into() }
     }
 
-    /// Reads a stored caption. Without a line break, as in earlier releases, its headline has to be guessed.
+    /// Returns the text of a run's caption.
     #[must_use]
-    pub fn load(caption: &Caption) -> CaptionText {
-        let (headline, detail) =
-            caption.text.split_once('\n').unwrap_or_else(|| split_headline(&caption.text));
-        CaptionText::new(headline, detail)
+    pub fn of_caption(caption: &Caption) -> CaptionText {
+        CaptionText::new(&caption.headline, &caption.detail)
     }
 
-    /// Returns the stored form. It has its line break even without a detail, so that the headline is never split.
+    /// Makes this the caption that ends after `until` events, within the limit of a document.
     #[must_use]
-    pub fn store(&self, until: u64) -> Caption {
-        let headline =
-            self.headline.chars().map(|it| if it == '\n' { ' ' } else { it }).take(CAPTION_MAX - 1);
-        Caption { until, text: headline.chain(['\n']).chain(self.detail.chars()).take(CAPTION_MAX).collect() }
+    pub fn until(self, until: u64) -> Caption {
+        let headline: String = self.headline.chars().take(CAPTION_MAX - 1).collect();
+        let detail = self.detail.chars().take(CAPTION_MAX - 1 - headline.chars().count()).collect();
+        Caption { until, headline, detail }
     }
 
     /// Returns the headline without its full stop, as a list shows it.

@@ -137,32 +137,6 @@ pub(super) fn sentence_separator() -> String {
     say!("event-more", first = "", next = "").into()
 }
 
-/// Splits a text into its first sentence, without the full stop, and the rest. That is a guess if the text holds a user's
-/// words, such as "Dr. Who".
-#[must_use]
-pub fn split_headline(text: &str) -> (&str, &str) {
-    let between = sentence_separator();
-    let mut quoted = false;
-    for (at, letter) in text.char_indices() {
-        match letter {
-            '‘' | '“' => quoted = true,
-            '’' | '”' => quoted = false,
-            _ if quoted => {}
-            _ => {
-                // "e.g. this" and "Fig. 8" end no sentence.
-                let goes_on = |next: char| next.is_ascii_lowercase() || next.is_ascii_digit();
-                match text[at..].strip_prefix(between.as_str()) {
-                    Some(rest) if !(between.ends_with(' ') && rest.starts_with(goes_on)) => {
-                        return (&text[..at], rest);
-                    }
-                    _ => {}
-                }
-            }
-        }
-    }
-    (text.strip_suffix(between.trim_end()).unwrap_or(text), "")
-}
-
 /// Converts a guard's operand to a message argument. An absent value becomes the selector "none".
 pub(super) fn guard_value_argument(value: GuardValue) -> LocalizedTextArgument {
     match value {
@@ -213,13 +187,6 @@ mod tests {
             members(&configuration).to_string(),
             "S1, S2 and S3 (new) together with S1, S2, S3 and S4 (old), plus the non-voting S1"
         );
-    }
-
-    #[test]
-    fn a_headline_ends_at_the_first_full_stop_that_ends_a_sentence() {
-        assert_eq!(split_headline("S1 wins. It leads. Good"), ("S1 wins", "It leads. Good"));
-        assert_eq!(split_headline("C1 sends ‘Hi. You’ to S1"), ("C1 sends ‘Hi. You’ to S1", ""));
-        assert_eq!(split_headline("See Fig. 8, e.g. here."), ("See Fig. 8, e.g. here", ""));
     }
 
     #[test]

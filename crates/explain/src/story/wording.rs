@@ -8,7 +8,6 @@ use crate::explain::{
     list_sentences, sentence, span,
 };
 use crate::i18n::{LocalizedText, say};
-use crate::sim::sites::SiteLayout;
 use crate::sim::{Action, Event, EventId, EventKind};
 use crate::timeline::Run;
 use crate::why_questions::{RunHeadline, RunQuestion, ask_about};
@@ -196,7 +195,7 @@ fn describe_links(round: &Round, run: &Run, scene: EventDescriptionContext) -> O
     let is_current =
         !later.any(|done| matches!(done.action, Action::SetLink { .. } | Action::SetOptions { .. }));
 
-    match (round.events(), SiteLayout::from_world(run.world())) {
+    match (round.events(), run.world().sites().cloned()) {
         ([_], _) => None,
         (_, Some(sites)) if is_current => {
             Some(vec![say!("story-sites", count = sites.groups().len()), sites.describe_round_trips()])

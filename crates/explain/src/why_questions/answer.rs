@@ -50,7 +50,7 @@ impl AnswerDemonstrationRun {
             round.last().id.0 >= from && round.importance() >= Importance::Normal && !round.topic.is_state()
         });
         let marks = rounds.map(|round| {
-            CaptionText::of_message(&sentence(round.last(), scene).text).store(round.last().id.0 + 1)
+            CaptionText::of_message(&sentence(round.last(), scene).text).until(round.last().id.0 + 1)
         });
         AnswerDemonstrationRun { recording: run.recording(), marks: marks.collect(), from }
     }

@@ -420,6 +420,7 @@ impl RecordingShrinker<'_> {
 fn without_last_server(recording: &mut Recording) -> bool {
     let servers = match &mut recording.start {
         StartState::Empty => recording.setup.servers.saturating_sub(1),
+        StartState::Guests(_) => return false,
         StartState::State(text) => {
             let Ok(mut state) = VotedState::parse(text) else { return false };
             let removed = state.servers.pop().map(|it| it.server);

@@ -6,7 +6,7 @@ use crate::judge::GuestTestFinding;
 use crate::raft::ServerId;
 use crate::sim::Event;
 use crate::sim::guest_server_interface::{GuestStepInput, GuestStepResult};
-use crate::timeline::recorded_guest_steps::RecordedGuestSteps;
+use crate::timeline::guest_steps::RecordedGuestSteps;
 use crate::timing::time_scale::GuestTimeScale;
 use crate::transcript_step::{FailureTranscriptStep, RecordedStepSummary};
 

@@ -24,7 +24,7 @@ use crate::replay::step_replay::{InputLog, ShownStep, StepLines};
 use crate::sim::guest_server_interface::{GuestStepInput, GuestStepResult};
 use crate::sim::{Event, EventId, EventKind, PacketContent, PacketName, RandomSamplePurpose, World, sample};
 use crate::stages_and_checks::{CourseStage, FindingSeverity, JudgeCheck, MistakeConsequence};
-use crate::timeline::recorded_guest_steps::{RecordedGuestStep, RecordedGuestSteps};
+use crate::timeline::guest_steps::{RecordedGuestStep, RecordedGuestSteps};
 use crate::timing::time_scale::GuestTimeScale;
 use crate::transcript_step::{FailureTranscriptStep, RecordedStepSummary, with_timestamp};
 use crate::transcript_text;

@@ -5,7 +5,6 @@ use crate::judge::ServerObservations;
 use crate::protocol::server_step_record::{ELECTION, GuestEffect, GuestStep, ReportedState};
 use crate::raft::{self, DurableState, Index, ServerId, Timer, TimerRange};
 use crate::sim::guest_server_interface::GuestStepResult;
-use crate::sim::guest_values::CUSTOM_TIMER;
 use crate::sim::within;
 use crate::verdict_text::say;
 use std::collections::BTreeMap;
@@ -17,7 +16,7 @@ fn world_timer(name: &str) -> Timer {
     match name {
         ELECTION => Timer::Election,
         "heartbeat" => Timer::Heartbeat,
-        _ => CUSTOM_TIMER,
+        _ => Timer::Custom,
     }
 }
 
@@ -96,13 +95,13 @@ impl GuestServerState {
         draw: impl Fn(u64) -> u64,
     ) -> Result<Vec<raft::Effect>, String> {
         let mut effects = Vec::new();
-        let mut shared_changes = step.timer().is_some_and(|name| world_timer(name) == CUSTOM_TIMER);
+        let mut shared_changes = step.timer().is_some_and(|name| world_timer(name) == Timer::Custom);
         for (nth, effect) in (0..).zip(&step.effects) {
             match effect {
                 GuestEffect::Apply(index) => {
                     effects.push(raft::Effect::Apply(*index.min(&self.state.log.last_index())));
                 }
-                GuestEffect::SetTimer(name, range) if world_timer(name) == CUSTOM_TIMER => {
+                GuestEffect::SetTimer(name, range) if world_timer(name) == Timer::Custom => {
                     self.timers
                         .insert(name.clone(), step.at_us + within(draw(nth), range.min_us, range.max_us));
                     shared_changes = true;
@@ -114,7 +113,7 @@ impl GuestServerState {
                 GuestEffect::CancelTimer(name) => {
                     self.timers.remove(name);
                     match world_timer(name) {
-                        CUSTOM_TIMER => shared_changes = true,
+                        Timer::Custom => shared_changes = true,
                         timer => effects.push(raft::Effect::CancelTimer(timer)),
                     }
                 }
@@ -130,11 +129,11 @@ impl GuestServerState {
     }
 
     fn shared_timer(&self, at_us: u64) -> raft::Effect {
-        self.earliest(|timer| timer == CUSTOM_TIMER).map_or(
-            raft::Effect::CancelTimer(CUSTOM_TIMER),
+        self.earliest(|timer| timer == Timer::Custom).map_or(
+            raft::Effect::CancelTimer(Timer::Custom),
             |(_, due_us)| {
                 let length_us = due_us.saturating_sub(at_us).max(1);
-                raft::Effect::SetTimer(CUSTOM_TIMER, TimerRange { min_us: length_us, max_us: length_us })
+                raft::Effect::SetTimer(Timer::Custom, TimerRange { min_us: length_us, max_us: length_us })
             },
         )
     }

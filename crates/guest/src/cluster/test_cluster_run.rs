@@ -14,7 +14,8 @@ use crate::sim::guest_server_interface::{GuestDriver, GuestStepInput, GuestStepR
 use crate::sim::notation::ServerShorthand;
 use crate::sim::{Action, DynEventSink, Event, EventSink, Server, Setup, StepFactsForChecker, World};
 use crate::stages_and_checks::{FindingSeverity, JudgeCheck};
-use crate::timeline::{Recording, RunTimestamp, TimedAction, moment};
+use crate::timeline::guest_steps::GuestStart;
+use crate::timeline::{Recording, RunTimestamp, StartState, TimedAction, moment};
 use crate::timing::time_scale::GuestTimeScale;
 use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard};
@@ -238,7 +239,11 @@ impl<H: GuestHost> GuestTestRun<H> {
     /// further answers are known.
     pub fn recording(&self) -> Recording {
         let shorthand: Vec<String> = self.start.iter().map(ServerShorthand::to_string).collect();
-        let start = self.host().answers().start_in(&self.world, &shorthand.join(" / "));
+        let start = StartState::Guests(GuestStart::new(
+            &self.world,
+            shorthand.join(" / "),
+            self.host().answers().clone(),
+        ));
         let (mut actions, end) = (self.actions.clone(), moment(&self.world));
         if !self.world.is_manual() {
             actions.push(TimedAction { when: end, action: Action::Manual { on: true } });

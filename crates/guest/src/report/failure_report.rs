@@ -354,7 +354,7 @@ fn captioned_document<'a, H: GuestHost>(
             let text = printed
                 .lines()
                 .fold(text, |before, line| say!("verdict-caption-printed", before, line).into());
-            CaptionText::new(input, text.trim_start()).store(event.0 + 1)
+            CaptionText::new(input, text.trim_start()).until(event.0 + 1)
         };
 
     let FindingDescription { source, check, .. } = verdict.clone();
@@ -368,11 +368,14 @@ fn captioned_document<'a, H: GuestHost>(
         is_same_event
     });
     // The page steps by events, so the verdict shares its caption with a step of the last event.
-    let last_step = captions.pop_if(|last| last.until == end).map(|last| last.text).unwrap_or_default();
+    let last_step = captions
+        .pop_if(|last| last.until == end)
+        .map(|last| format!("{} {}", last.headline, last.detail))
+        .unwrap_or_default();
     let CaptionText { headline, detail } = page.caption.clone();
     let detail =
         say!("verdict-caption-end", detail, source, cost = page.cost.as_str(), last_step).to_string();
-    captions.push(CaptionText { headline, detail: detail.trim().replace('\n', " ") }.store(end));
+    captions.push(CaptionText { headline, detail: detail.trim().replace('\n', " ") }.until(end));
 
     let mut document = RunDocument::with_digests(&trial.recording()).ok()?;
     document.name = say!("verdict-run-name", check).into();

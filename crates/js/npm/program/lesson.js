@@ -19,7 +19,7 @@ export const isFile = (path) => existsSync(path) && !statSync(path).isDirectory(
  * @param {string} name
  */
 export function findBuiltIn(name) {
-  if (!/^[\w-]+$/.test(name)) return undefined;
+  if (!/^[\w@-]+$/.test(name)) return undefined;
   const file = join(import.meta.dirname, `../page/lessons/en/${name}.md`);
   return existsSync(file) ? file : undefined;
 }

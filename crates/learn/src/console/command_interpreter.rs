@@ -13,7 +13,6 @@ use super::{force_election, manual_commands, membership, tables};
 use crate::explain::span;
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{ServerId, ServerSet, Timer};
-use crate::sim::sites::SiteLayout;
 use crate::sim::{Action, ActionRefusal, Client, ClientId};
 use crate::timeline::{Run, RunDriver, RunTimestamp};
 use std::collections::BTreeMap;
@@ -346,14 +345,14 @@ fn set_option(executor: &mut ConsoleActionExecutor, setting: &RunOptionValue) ->
     }
 
     let known = before.warnings();
-    let had_sites = executor.updates_links && SiteLayout::from_world(executor.run.run().world()).is_some();
+    let had_sites = executor.updates_links && executor.run.run().world().sites().is_some();
     let description = setting.describe(&options);
     match executor.act(Action::SetOptions { options: options.clone().into() }) {
         Err(refusal) => vec![refusal_line(&refusal)],
         Ok(_) => {
             let warnings = options.warnings().into_iter().filter(|warning| !known.contains(warning));
             // A default delay that equals the one between sites joins them.
-            let has_lost_sites = had_sites && SiteLayout::from_world(executor.run.run().world()).is_none();
+            let has_lost_sites = had_sites && executor.run.run().world().sites().is_none();
             let lost = has_lost_sites.then(|| text(say!("console-no-sites")));
             std::iter::once(text(description)).chain(lost).chain(warnings.map(ConsoleOutput::Text)).collect()
         }

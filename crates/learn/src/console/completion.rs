@@ -7,7 +7,7 @@ use super::rounds::MessageKind;
 use super::tokenizer::{quote_unless_plain, split, texts};
 use crate::raft::{ReadMode, Rule};
 use crate::sim::options::EnumOption;
-use crate::sim::sites::{SiteLayout, site_letter};
+use crate::sim::sites::site_letter;
 use crate::sim::{LinkPreset, ScheduledFaultKind};
 use crate::timeline::Run;
 
@@ -49,7 +49,7 @@ fn candidates(before: &[&str], begun: &str, run: &Run) -> Vec<String> {
     };
 
     let Some(help) = CommandHelp::of(name) else { return Vec::new() };
-    let sites = SiteLayout::from_world(run.world()).map_or(0, |layout| layout.groups().len());
+    let sites = run.world().sites().map_or(0, |layout| layout.groups().len());
     match (help.name, arguments.len()) {
         ("kill" | "restart" | "partition", 0) if sites > 0 => [servers(), own(&["site"])].concat(),
         ("kill" | "restart" | "partition", 1) if arguments[0].eq_ignore_ascii_case("site") => {

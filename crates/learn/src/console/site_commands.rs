@@ -49,7 +49,7 @@ fn arrange(
 }
 
 fn describe_sites(world: &World) -> Vec<ConsoleOutput> {
-    let Some(layout) = SiteLayout::from_world(world) else { return vec![text(say!("console-no-sites"))] };
+    let Some(layout) = world.sites().cloned() else { return vec![text(say!("console-no-sites"))] };
     let sites = layout.groups().iter().enumerate().map(|(site, servers)| {
         say!("console-site", site = site_letter(site).to_string(), servers = *servers)
     });

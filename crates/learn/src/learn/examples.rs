@@ -398,7 +398,7 @@ mod tests {
                     let text = format!("{}/../../static/figures/{name}.json", env!("CARGO_MANIFEST_DIR"));
                     let document = RunDocument::from_text(&std::fs::read_to_string(text).unwrap()).unwrap();
                     for caption in document.branches.iter().flat_map(|branch| &branch.captions) {
-                        let part = say!("panel-figure-part", part = caption.text.as_str()).to_string();
+                        let part = say!("panel-figure-part", part = caption.headline.as_str()).to_string();
                         assert!(
                             part.ends_with('.') && parts.insert(part.clone()) || name == &"figure-8",
                             "{name}: {part}"

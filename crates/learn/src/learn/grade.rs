@@ -2,12 +2,12 @@
 //! right, and each run is replayed to check that it reaches its goals.
 
 use super::edits::{CarriedWork, ItemChange, replay_moves};
-use super::lesson::corrections::swap_start_state;
 use super::lesson::{
     AnswerKind, ExperimentLessonStep, ExperimentResultsCache, GoalTracker, Lesson, LessonError, LessonTask,
     RunDisqualificationReason, list_refuted_marks,
 };
-use super::progress::{DecodedSubmittedSolution, LessonProgress, SubmittedSolution};
+use super::progress::{LessonProgress, Solution, SubmittedSolution};
+use super::released_lessons::swap_start_state;
 use crate::timeline::{Recording, RecordingError, ReplayCursor};
 use serde::Serialize;
 use std::sync::{Mutex, PoisonError};
@@ -126,9 +126,9 @@ impl AssignmentGrader {
         let goals = |step: usize| self.lesson.steps.get(step).map_or(0, |step| step.goals.len());
         let begins = |work: &SubmittedSolution| {
             let mut own = self.tasks.iter().filter(|(step, _)| *step == work.step);
-            own.any(|(step, task)| match work.content(&self.lesson.steps[*step]) {
-                DecodedSubmittedSolution::Run { recording, .. } => self.is_attempt_at(task, recording),
-                DecodedSubmittedSolution::Slider { .. } => true,
+            own.any(|(step, task)| {
+                self.lesson.steps[*step].scene.measure.is_some()
+                    || matches!(&work.solution, Solution::Run { run, .. } if self.is_attempt_at(task, run))
             })
         };
         progress.answers.iter().all(|(step, answer)| self.questions.contains(&(*step, answer.right)))
@@ -178,8 +178,10 @@ impl AssignmentGrader {
     /// settles its edit in `work`, and an answer that a flawed key can't mark gets one.
     pub fn grade_carried(&self, work: &mut CarriedWork) -> StudentGrade {
         for (step, task) in &self.tasks {
-            let is_moved =
-                |it: &&SubmittedSolution| it.step == *step && task.begins_with_other_writes(&it.run);
+            let is_moved = |it: &&SubmittedSolution| {
+                it.step == *step
+                    && matches!(&it.solution, Solution::Run { run, .. } if task.begins_with_other_writes(run))
+            };
             let moved = work.progress.works.iter().filter(is_moved);
             let replayed =
                 Vec::from_iter(moved.flat_map(|solution| replay_moves(solution, task, EVENTS_MAX)));
@@ -204,8 +206,10 @@ impl AssignmentGrader {
         }
         for solution in &mut work.progress.works {
             let task = self.tasks.iter().find(|(step, _)| *step == solution.step);
-            if let Some(run) = task.and_then(|(_, task)| task.add_votes(&solution.run)) {
-                solution.run = run.into();
+            if let Solution::Run { run, .. } = &mut solution.solution
+                && let Some(voted) = task.and_then(|(_, task)| task.add_votes(run))
+            {
+                *run = voted.into();
             }
         }
 
@@ -274,11 +278,11 @@ impl AssignmentGrader {
         task: &LessonTask,
         work: &SubmittedSolution,
     ) -> Result<TaskGradingOutcome, RecordingError> {
-        let (recording, first_event) = match work.content(&self.lesson.steps[step]) {
-            DecodedSubmittedSolution::Run { recording, first_event } => (recording, first_event),
-            DecodedSubmittedSolution::Slider { experiment, position } => {
-                return Ok(self.rerun_experiment(experiment, position));
-            }
+        if let Some(experiment) = &self.lesson.steps[step].scene.measure {
+            return Ok(self.rerun_experiment(experiment, work.solution.slider_position()));
+        }
+        let Solution::Run { from, run: recording } = &work.solution else {
+            return Ok(TaskGradingOutcome::Elsewhere);
         };
 
         let (mut run, mut script) = ReplayCursor::begin(recording)?;
@@ -291,7 +295,7 @@ impl AssignmentGrader {
             None => {}
         }
 
-        while run.world().events() < first_event.min(EVENTS_MAX) && script.step(&mut run, &mut |_, _| {}) {}
+        while run.world().events() < EVENTS_MAX.min(*from) && script.step(&mut run, &mut |_, _| {}) {}
         let mut watch = GoalTracker::new(&run, vec![self.lesson.steps[step].goals[goal].goal.clone()]);
         while script.step(&mut run, &mut |_, _| {}) {
             if run.world().events() > EVENTS_MAX {

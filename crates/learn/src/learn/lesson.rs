@@ -7,7 +7,6 @@ mod answer_key;
 mod attempt;
 mod authoring;
 mod controls;
-pub(super) mod corrections;
 mod earlier_commands;
 mod error_list;
 mod experiment_cache;
@@ -71,7 +70,6 @@ use crate::console::Command;
 use crate::raft::Rule;
 use crate::sim::Setup;
 use crate::timeline::{Run, StartState};
-use format::LessonFormat;
 use line_roles::StepPart;
 
 /// A parsed lesson.
@@ -85,7 +83,8 @@ pub struct Lesson {
     pub source: String,
     /// For a challenge, the fewest moves that reach the goals.
     pub par: Option<FewestMoves>,
-    /// The steps, by their numbers. There is at least one. Steps with a line `inserted:` come last.
+    /// The steps, of which there is at least one. An index is the ID by which progress and links name a step, so
+    /// one that was inserted later comes last.
     pub steps: Vec<LessonStep>,
     /// A digest of the file's steps, commands, conditions and right answers. Translations share it.
     pub version: String,
@@ -100,11 +99,12 @@ pub struct Lesson {
     pub is_tour: bool,
     /// Whether the learner may pick the deciding rule after a prediction.
     pub asks_rule: bool,
+    /// Whether the checker's findings are errors instead of warnings.
+    pub is_strict: bool,
     /// The line and the address of each link.
     pub links: Vec<(usize, String)>,
     /// The numbered lines of prose that contain a colon. Validation searches them for mistyped directives.
     colon_lines: Vec<(usize, String)>,
-    format: LessonFormat,
     /// The lines that the parser found not to do what they seem to.
     findings: Vec<LessonError>,
     /// What the parser found that is no error in any format, such as text below a task's solution.
@@ -255,12 +255,6 @@ impl PredictionQuestion {
 }
 
 impl Lesson {
-    /// Whether the checker's findings are errors instead of warnings.
-    #[must_use]
-    pub fn is_strict(&self) -> bool {
-        self.format.is_strict()
-    }
-
     /// Returns the steps' indexes in the order of the file, in which a learner takes them.
     #[must_use]
     pub fn reading_order(&self) -> Vec<usize> {

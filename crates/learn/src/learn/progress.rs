@@ -1,6 +1,7 @@
 //! A learner's progress as data: the page keeps it, a file carries it, and `wavetank grade` reads it.
 
-use super::lesson::{ExperimentLessonStep, LEVEL_MAX, LessonStep};
+use super::lesson::LEVEL_MAX;
+use super::stored_progress::StoredSolution;
 use crate::sim::Digest;
 use crate::timeline::Recording;
 use serde::{Deserialize, Serialize};
@@ -23,53 +24,28 @@ pub struct RecordedAnswer {
 
 /// A learner's solution to some goals of a step, which grading verifies.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
+#[serde(from = "StoredSolution", into = "StoredSolution")]
 pub struct SubmittedSolution {
     /// The number of the step, from 0.
     pub step: usize,
     /// The numbers of the goals, from 0.
     pub goals: Vec<usize>,
-    /// The number of events before the learner's turn. In an experiment step, the slider's position instead.
-    pub from: u64,
-    /// The run up to the moment at which the goals were reached. In an experiment step, its first trial.
-    pub run: Arc<Recording>,
+    /// What the learner did.
+    pub solution: Solution,
 }
 
-/// The decoded content of a [`SubmittedSolution`].
-#[derive(Clone, Copy, Debug)]
-pub enum DecodedSubmittedSolution<'a> {
-    /// A run in which the learner's turn begins after `first_event` events.
+/// How a learner reached a step's goals.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Solution {
+    /// By acting on a cluster.
     Run {
-        /// The whole run.
-        recording: &'a Recording,
         /// The number of events before the learner's turn.
-        first_event: u64,
+        from: u64,
+        /// The run up to the moment at which the goals were reached.
+        run: Arc<Recording>,
     },
-    /// The position of an experiment's slider.
-    Slider {
-        /// The step's experiment.
-        experiment: &'a ExperimentLessonStep,
-        /// Where the learner left the slider.
-        position: u64,
-    },
-}
-
-// The stored format has no field for a slider's position, so these two functions keep it in `from`.
-impl SubmittedSolution {
-    /// Creates the solution to an experiment step. The format requires a run, but grading ignores `trial`.
-    #[must_use]
-    pub fn from_slider(step: usize, goals: Vec<usize>, position: u64, trial: Recording) -> SubmittedSolution {
-        SubmittedSolution { step, goals, from: position, run: Arc::new(trial) }
-    }
-
-    /// Decodes the solution. Only its `step` says whether it is a run or a slider's position.
-    #[must_use]
-    pub fn content<'a>(&'a self, step: &'a LessonStep) -> DecodedSubmittedSolution<'a> {
-        match &step.scene.measure {
-            Some(experiment) => DecodedSubmittedSolution::Slider { experiment, position: self.from },
-            None => DecodedSubmittedSolution::Run { recording: &self.run, first_event: self.from },
-        }
-    }
+    /// By moving an experiment's slider to this position.
+    Slider(u64),
 }
 
 /// A learner's progress in one lesson.

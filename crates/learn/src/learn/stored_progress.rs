@@ -4,13 +4,17 @@ use super::edits::{CarriedWork, Decisions, StoredWork};
 use super::game::GameProgress;
 use super::lesson::{ShownLesson, unversioned};
 use super::progress::{
-    CourseProgress, DIGEST_PREFIX, LessonProgress, ProgressFileIntegrity, check_digest, with_digest,
+    CourseProgress, DIGEST_PREFIX, LessonProgress, ProgressFileIntegrity, Solution, SubmittedSolution,
+    check_digest, with_digest,
 };
 use crate::i18n::{LocalizedText, say};
 use crate::spelling::parser_message;
-use serde::Serialize;
+use crate::timeline::Recording;
 use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
+use std::collections::BTreeMap;
+use std::sync::Arc;
 
 const LESSONS: &str = "lessons";
 const STUDENT: &str = "student";
@@ -27,8 +31,14 @@ pub const STUDENT_MAX: usize = 100;
 pub struct StoredProgress {
     /// The progress that this version can parse.
     pub record: CourseProgress,
-    /// The raw top-level fields, and each lesson's raw JSON with the result of parsing it.
-    fields: Map<String, Value>,
+    student: Option<String>,
+    /// The code of the learner's own server, by programming language.
+    servers: BTreeMap<String, String>,
+    /// A [`GameProgress`] as text, which a later version may have written.
+    game: Option<String>,
+    /// The other top-level fields, and any of the above that can't be read.
+    unknown: Map<String, Value>,
+    /// Each lesson's raw JSON, with the result of parsing it.
     lessons: Vec<(Value, Result<LessonProgress, String>)>,
     /// What the student saw of a teacher's lessons, by the name of their progress.
     shown: Vec<(String, ShownLesson)>,
@@ -65,7 +75,9 @@ impl StoredProgress {
         let lessons: Vec<_> = lessons.into_iter().map(read).collect();
         let mut record: CourseProgress = from_value(&Value::Object(fields.clone())).map_err(damaged)?;
         record.lessons = lessons.iter().filter_map(|(_, progress)| progress.clone().ok()).collect();
-        Ok(StoredProgress { record, fields, lessons, shown })
+        let (student, game) = (take(&mut fields, STUDENT), take(&mut fields, GAME));
+        let servers = take(&mut fields, SERVERS).unwrap_or_default();
+        Ok(StoredProgress { record, student, servers, game, unknown: fields, lessons, shown })
     }
 
     /// The lessons whose progress can't be read, each with the reason.
@@ -78,38 +90,37 @@ impl StoredProgress {
     /// The name or ID that the learner has given; empty if there is none.
     #[must_use]
     pub fn student(&self) -> String {
-        let name = self.fields.get(STUDENT).and_then(Value::as_str).unwrap_or_default();
-        name.trim().chars().take(STUDENT_MAX).collect()
+        self.student.as_deref().unwrap_or_default().trim().chars().take(STUDENT_MAX).collect()
     }
 
     /// Sets the learner's name or ID.
     pub fn set_student(&mut self, name: &str) {
-        self.fields.insert(STUDENT.into(), name.into());
+        self.student = Some(name.into());
     }
 
     /// The code of the learner's own Raft server in a programming language.
     #[must_use]
     pub fn server(&self, language: &str) -> Option<&str> {
-        self.fields.get(SERVERS)?.get(language)?.as_str()
+        self.servers.get(language).map(String::as_str)
     }
 
     /// Sets the code of the learner's server for a language.
     pub fn set_server(&mut self, language: &str, code: &str) {
-        let mut servers = self.fields.get(SERVERS).and_then(Value::as_object).cloned().unwrap_or_default();
-        servers.insert(language.into(), code.into());
-        self.fields.insert(SERVERS.into(), servers.into());
+        self.servers.insert(language.into(), code.into());
     }
 
     /// The progress in *Make it vanish*, if that is begun.
     pub fn game(&self) -> Result<Option<GameProgress>, LocalizedText> {
-        let parse = |game: &Value| GameProgress::parse(game.as_str().ok_or_else(|| say!("game-unread"))?);
-        self.fields.get(GAME).map(parse).transpose()
+        if self.unknown.contains_key(GAME) {
+            return Err(say!("game-unread"));
+        }
+        self.game.as_deref().map(GameProgress::parse).transpose()
     }
 
     /// Replaces the game, unless the stored one can't be read.
     pub fn set_game(&mut self, game: &GameProgress) {
         if self.game().is_ok() {
-            self.fields.insert(GAME.into(), game.to_string().into());
+            self.game = Some(game.to_string());
         }
     }
 
@@ -133,18 +144,18 @@ impl StoredProgress {
     /// Adds the work of another record. Where both have an answer to a question, or a name, this one's stays.
     pub fn merge(&mut self, other: StoredProgress) {
         if self.student().is_empty() {
-            self.fields.remove(STUDENT);
+            self.student.clone_from(&other.student);
         }
         if let (Ok(Some(ours)), Ok(Some(theirs))) = (self.game(), other.game())
             && theirs.is_ahead_of(&ours)
         {
             self.set_game(&theirs);
         }
-        for (name, value) in other.fields {
-            if !self.fields.contains_key(&name) {
-                self.fields.insert(name, value);
-            }
+        if self.game() == Ok(None) {
+            self.game = other.game;
         }
+        self.servers = other.servers.into_iter().chain(std::mem::take(&mut self.servers)).collect();
+        self.unknown = other.unknown.into_iter().chain(std::mem::take(&mut self.unknown)).collect();
         merge(&mut self.lessons, &[], &other.lessons, PartialEq::eq);
 
         // The two tallies may count the same answers, so they can't be added.
@@ -182,7 +193,14 @@ impl StoredProgress {
     /// The record as JSON. Lessons that were not read, or not changed, are written as they were.
     #[must_use]
     pub fn to_json(&self) -> String {
-        let mut fields = self.fields.clone();
+        let mut fields = self.unknown.clone();
+        let servers = (!self.servers.is_empty()).then(|| to_value(&self.servers));
+        let own = [
+            (STUDENT, self.student.clone().map(Value::from)),
+            (GAME, self.game.clone().map(Value::from)),
+            (SERVERS, servers),
+        ];
+        fields.extend(own.into_iter().filter_map(|(name, value)| Some((name.into(), value?))));
         let known =
             to_value(&CourseProgress { lessons: Vec::new(), open: self.record.open.clone(), ..self.record });
         fields.extend(known.as_object().cloned().unwrap_or_default());
@@ -203,8 +221,7 @@ impl StoredProgress {
     /// Returns the JSON with its digest, for saving as a file.
     #[must_use]
     pub fn to_file(&self) -> String {
-        let has_more =
-            [SERVERS, GAME].iter().any(|name| self.fields.contains_key(*name)) || !self.shown.is_empty();
+        let has_more = !self.servers.is_empty() || self.game() != Ok(None) || !self.shown.is_empty();
         if self.unread().next().is_none() && self.student().is_empty() && !has_more {
             self.record.to_file()
         } else {
@@ -295,6 +312,50 @@ pub fn without_text_digest(name: &str) -> &str {
     name.rsplit_once('.')
         .filter(|(_, end)| name.contains('@') && !end.contains('@'))
         .map_or(name, |(plain, _)| plain)
+}
+
+/// A [`SubmittedSolution`] as it is stored. Without a run, `from` is a slider's position.
+#[derive(Serialize, Deserialize)]
+pub(super) struct StoredSolution {
+    step: usize,
+    goals: Vec<usize>,
+    from: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    run: Option<Arc<Recording>>,
+}
+
+impl From<StoredSolution> for SubmittedSolution {
+    fn from(StoredSolution { step, goals, from, run }: StoredSolution) -> SubmittedSolution {
+        SubmittedSolution {
+            step,
+            goals,
+            solution: run.map_or(Solution::Slider(from), |run| Solution::Run { from, run }),
+        }
+    }
+}
+
+impl From<SubmittedSolution> for StoredSolution {
+    fn from(SubmittedSolution { step, goals, solution }: SubmittedSolution) -> StoredSolution {
+        match solution {
+            Solution::Run { from, run } => StoredSolution { step, goals, from, run: Some(run) },
+            Solution::Slider(from) => StoredSolution { step, goals, from, run: None },
+        }
+    }
+}
+
+impl Solution {
+    /// Returns the slider's position in an experiment's step. Up to 0.7 it was stored like a run, and only the
+    /// lesson can tell the two apart.
+    #[must_use]
+    pub fn slider_position(&self) -> u64 {
+        let (Solution::Slider(position) | Solution::Run { from: position, .. }) = self;
+        *position
+    }
+}
+
+/// Removes a field, if it can be read.
+fn take<T: DeserializeOwned>(fields: &mut Map<String, Value>, name: &str) -> Option<T> {
+    from_value(fields.get(name)?).ok().inspect(|_| _ = fields.remove(name))
 }
 
 // Convert through strings, so that the wasm binary needs no second serialiser and deserialiser for runs.

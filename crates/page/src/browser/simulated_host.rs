@@ -51,8 +51,10 @@ pub fn download_text(text: &str, _kind: &str, name: &str) -> Result<(), wasm_bin
 pub async fn fetch_bytes(path: &str) -> Result<Vec<u8>, String> {
     let replaced = BROWSER.with_borrow(|browser| browser.files.get(path).cloned());
     let read = |path: &str| std::fs::read_to_string(format!("../../static/{path}")).ok();
-    // The build puts the earlier lessons beside the others.
-    let text = replaced.unwrap_or_else(|| read(path).or_else(|| read(&format!("earlier-{path}"))));
+    // The build puts the earlier and the archived lessons beside the others.
+    let text = replaced.unwrap_or_else(|| {
+        ["", "earlier-", "archived-"].iter().find_map(|kind| read(&format!("{kind}{path}")))
+    });
     text.map(String::into_bytes).ok_or_else(|| say!("page-status-code", code = "404").into())
 }
 

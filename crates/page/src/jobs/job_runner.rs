@@ -263,7 +263,7 @@ fn search_for(
     let from = run.world().events();
     let mut marks = Vec::new();
     let run = wavetank_explore::replay_to_state(run, state, granularity, &steps, |run, step| {
-        marks.push(CaptionText::new(step, "").store(run.world().events()));
+        marks.push(CaptionText::new(step, "").until(run.world().events()));
     })
     .map_err(|why| String::from(say!("run-found-and-lost", why = why.to_string())))?;
     Ok(JobUpdate::Found(Box::new(SearchJobResult {

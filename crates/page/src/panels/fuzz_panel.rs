@@ -163,7 +163,7 @@ pub fn open_finding(run_store: &RunStore, caught: &FuzzJobFinding) {
     let title = say!("panel-hunt-title", property = caught.property.name()).to_string();
     let until = caught.until.saturating_sub(TOLD_EVENTS);
     let lead_in =
-        (until > caught.from).then(|| CaptionText::of_message(&say!("panel-hunt-lead-in")).store(until));
+        (until > caught.from).then(|| CaptionText::of_message(&say!("panel-hunt-lead-in")).until(until));
     let opened =
         run_store.open_as_walkthrough(caught.recording.clone(), title, Vec::from_iter(lead_in), caught.from);
     report_error(run_store, opened);

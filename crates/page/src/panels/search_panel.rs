@@ -287,7 +287,7 @@ fn draw_found_run(
                 None => say!("panel-search-found", steps),
             }).into_html() }</p>
             if !found.choices.is_empty() { <p data-part="choices">{ found.choices.join(" ") }</p> }
-            <ol aria-label={say!("panel-search-path").to_string()}>{ for found.marks.iter().enumerate().map(|(n, mark)| html! { <li key={n}>{ &mark.text }</li> }) }</ol>
+            <ol aria-label={say!("panel-search-path").to_string()}>{ for found.marks.iter().enumerate().map(|(n, mark)| html! { <li key={n}>{ &mark.headline }</li> }) }</ol>
             <button type="button" class="button primary" {onclick}>{ say!("panel-search-show").into_html() }</button>
         </div>
     }

@@ -87,12 +87,16 @@ fn read_stored(name: &str, text: &str) -> Result<Original, String> {
     let mut document = RunDocument::from_text(text).map_err(|why| why.to_string())?;
     let has_captions = document.branches.iter().any(|branch| !branch.captions.is_empty());
     let parts = find_first(name).map_or(&[][..], |first| first.parts).iter().zip('a'..);
-    let parts = parts.map(|(until, letter)| Caption { until: *until, text: format!("{name}-{letter}") });
+    let parts = parts.map(|(until, letter)| Caption {
+        until: *until,
+        headline: format!("{name}-{letter}"),
+        detail: String::new(),
+    });
     for branch in &mut document.branches {
         branch.captions.extend(parts.clone());
         for caption in &mut branch.captions {
-            *caption = CaptionText::of_message(&say!("panel-figure-part", part = caption.text.as_str()))
-                .store(caption.until);
+            *caption = CaptionText::of_message(&say!("panel-figure-part", part = caption.headline.as_str()))
+                .until(caption.until);
         }
     }
     document.open = InitialPlayback { events: Some(0), playing: false };

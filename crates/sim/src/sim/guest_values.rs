@@ -1,17 +1,13 @@
-//! What the simulator puts in place of the things that a guest doesn't reveal: the contents of its snapshots, the
-//! terms of a black box's entries, and the timers that it has named itself.
+//! What the simulator puts in place of the things that a guest doesn't reveal: the contents of its snapshots, and
+//! the terms of a black box's entries.
 
 use crate::raft::{
     Configuration, HeartbeatRound, Index, Log, MessageBody, Snapshot, SnapshotChunk, SnapshotWrite, Term,
-    Timer,
 };
 use std::sync::Arc;
 
 /// The term of an entry whose server reports only the commands that it applies. No real entry is from term 0.
 pub const UNKNOWN_TERM: Term = Term(0);
-
-/// The timer that runs for the earliest of a guest's own timers. It is free, because a guest's node takes no steps.
-pub const CUSTOM_TIMER: Timer = Timer::Quorum;
 
 /// Returns a guest's snapshot. Its bytes are unknown, and so left empty, which ours never are.
 #[must_use]

@@ -58,7 +58,8 @@ pub struct Server {
     cached_sample: Option<((Term, u64), u64)>,
 }
 
-const TIMER_COUNT: u64 = Timer::ALL.len() as u64;
+/// A power of two, so that a sort key is split without a division.
+const TIMER_PLACES: u64 = Timer::ALL.len().next_power_of_two() as u64;
 
 /// A running timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -150,14 +151,15 @@ impl Server {
     #[must_use]
     pub fn next_timer(&self) -> Option<(u64, Timer)> {
         let known = self.next_fires < u64::MAX;
-        known.then(|| (self.next_fires / TIMER_COUNT, Timer::ALL[(self.next_fires % TIMER_COUNT) as usize]))
+        known.then(|| (self.next_fires / TIMER_PLACES, Timer::ALL[(self.next_fires % TIMER_PLACES) as usize]))
     }
 
     /// Restarts or stops a timer, and returns its previous state.
     pub(super) fn put_timer(&mut self, timer: Timer, running: Option<RunningTimer>) -> Option<RunningTimer> {
         let before = std::mem::replace(&mut self.timers[timer as usize], running);
         let place = timer.place();
-        self.fires[place] = running.map_or(u64::MAX, |running| running.fires_us * TIMER_COUNT + place as u64);
+        self.fires[place] =
+            running.map_or(u64::MAX, |running| running.fires_us * TIMER_PLACES + place as u64);
         self.next_fires = self.fires.iter().fold(u64::MAX, |first, fires| first.min(*fires));
         before
     }

@@ -1,7 +1,6 @@
 //! Sites: groups of servers, such as data centres, with a round trip between each two.
 //!
-//! **Sites are only shorthand for link settings.** Nothing stores them: [`SiteLayout::from_world`] reads them
-//! from the links.
+//! A recording holds sites as the latencies of links, so the world [finds them](detection) whenever those change.
 
 mod detection;
 mod faults;

@@ -14,6 +14,7 @@ use super::packet_content::{ClientReply, DropReason, PacketContent};
 use super::rng::DistributionShape;
 use super::server::{MessageAwaitingWrite, ProposedRequest, RunningTimer, Server};
 use super::setup::Setup;
+use super::sites::SiteLayout;
 use super::workload::Workload;
 use crate::kv::{KvCommand, KvOutput};
 use crate::raft::{
@@ -124,6 +125,7 @@ pub struct World {
     guests_may_append_later: bool,
     event_queue: NextEventCache,
     network: Network,
+    sites: Option<SiteLayout>,
     clients: Vec<Client>,
     schedules: FaultSchedules,
     /// The background workload, if an action has overridden the one in the options.
@@ -168,6 +170,12 @@ impl World {
     #[must_use]
     pub fn options(&self) -> &SimOptions {
         &self.options
+    }
+
+    /// The sites, if there are two or three.
+    #[must_use]
+    pub fn sites(&self) -> Option<&SiteLayout> {
+        self.sites.as_ref()
     }
 
     /// The rules in force.
@@ -303,6 +311,7 @@ impl World {
             is_black_box: false,
             guests_may_append_later: false,
             guests: None,
+            sites: None,
             event_queue: NextEventCache::new(),
             clients: vec![Client::new(ClientId::PERSON, first), Client::new(ClientId::SECOND, first)],
             schedules: FaultSchedules::default(),

@@ -4,7 +4,7 @@
 use crate::kv::{KvCommand, KvOutput};
 use crate::raft::{
     AppendOutcome, Configuration, Entry, HeartbeatRound, Index, Message, MessageBody, Payload, ReadMode,
-    RoleName, ServerId, SnapshotOutcome, Term,
+    RoleName, ServerId, SnapshotOutcome, Term, Timer,
 };
 use crate::sim::{ClientReply, Digest, Event, EventKind, PacketContent, PacketName, ServerSummary};
 
@@ -22,7 +22,8 @@ pub fn digest_event(digest: &mut Digest, event: &Event) {
         }
         EventKind::Fired { timer } => {
             digest.word(2);
-            digest.word(*timer as u64);
+            // Stored digests have a guest's own timer as the quorum timer.
+            digest.word(if *timer == Timer::Custom { Timer::Quorum } else { *timer } as u64);
         }
         EventKind::Delivered { message, content } => {
             digest.word(3);

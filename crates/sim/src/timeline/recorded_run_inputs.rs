@@ -1,6 +1,7 @@
 //! Recordings: the setup, start state and timed actions that fully determine a run.
 
-use super::bounded_list_deserialisation::{BoundedListItem, bounded};
+use super::guest_steps::GuestStart;
+use super::stored::{FORMAT_WITH_GUESTS, StoredRecording, StoredStart};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::Rules;
 use crate::sim::{Action, Setup};
@@ -8,10 +9,6 @@ use crate::spelling::JsonParseError;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// The format version of new recordings. Earlier formats can be read too.
-pub const FORMAT: u32 = 1;
-/// The format of a recording that holds the answers of guests. Earlier releases refuse it.
-const FORMAT_WITH_GUESTS: u32 = 2;
 /// The version of the simulator's behaviour. It increases whenever the same recording would replay
 /// differently. Older recordings run with the current behaviour, and [`super::ReplayMatchStatus`] says whether they
 /// diverge.
@@ -25,19 +22,15 @@ pub const RUN_US_MAX: u64 = 7_200_000_000;
 
 /// Everything needed to replay a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[serde(try_from = "StoredRecording", into = "StoredRecording")]
 pub struct Recording {
-    /// The format, [`FORMAT`].
-    pub format: u32,
     /// The version of the simulator's behaviour, [`SEMANTICS`].
     pub semantics: u32,
     /// The servers' initial state.
-    #[serde(default)]
     pub start: StartState,
     /// The cluster's size, seed, options and rules.
     pub setup: Setup,
     /// The actions, in order.
-    #[serde(deserialize_with = "bounded")]
     pub actions: Vec<TimedAction>,
     /// Where the run ends.
     pub end: RunTimestamp,
@@ -45,13 +38,38 @@ pub struct Recording {
 
 /// The state in which a run's servers begin.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
+#[serde(try_from = "StoredStart", into = "StoredStart")]
 pub enum StartState {
     /// A new cluster.
     #[default]
     Empty,
     /// This state, in shorthand ([`crate::sim::notation`]).
     State(String),
+    /// A cluster in which some servers are guests.
+    Guests(GuestStart),
+}
+
+impl StartState {
+    pub(super) fn guests(&self) -> Option<&GuestStart> {
+        if let StartState::Guests(guests) = self { Some(guests) } else { None }
+    }
+
+    /// Whether the run has guests, whose recorded steps this holds.
+    #[must_use]
+    pub fn has_guests(&self) -> bool {
+        self.guests().is_some()
+    }
+
+    /// Returns the cluster's state in shorthand. `None` for a new cluster.
+    #[must_use]
+    pub fn shorthand(&self) -> Option<&str> {
+        match self {
+            StartState::Empty => None,
+            StartState::State(shorthand) | StartState::Guests(GuestStart { shorthand, .. }) => {
+                Some(shorthand)
+            }
+        }
+    }
 }
 
 /// A moment in a run: a virtual time, and a position among the events at that time.
@@ -158,31 +176,7 @@ impl Recording {
     /// Creates a recording without actions.
     #[must_use]
     pub fn new(setup: Setup, start: StartState) -> Recording {
-        let end = RunTimestamp::default();
-        let format = if start.has_guests() { FORMAT_WITH_GUESTS } else { FORMAT };
-        Recording { format, semantics: SEMANTICS, start, setup, actions: Vec::new(), end }
-    }
-
-    /// Reads a recording.
-    ///
-    /// # Errors
-    /// See [`RecordingError`].
-    pub fn from_json(text: &str) -> Result<Recording, RecordingError> {
-        if text.len() > TEXT_MAX {
-            return Err(RecordingError::TooLong(text.len()));
-        }
-
-        let unreadable = |why: serde_json::Error| RecordingError::Unreadable(JsonParseError::from(&why));
-        // Read the version first, since the rest of a newer recording may not parse.
-        let version: RecordingVersion = serde_json::from_str(text).map_err(unreadable)?;
-        version.check()?;
-        if version.format > FORMAT && !has_guests(text) {
-            return Err(RecordingError::Newer(version.format));
-        }
-
-        let recording: Recording = serde_json::from_str(text).map_err(unreadable)?;
-        recording.check()?;
-        Ok(recording)
+        Recording { semantics: SEMANTICS, start, setup, actions: Vec::new(), end: RunTimestamp::default() }
     }
 
     /// Takes the rules that are off in `rules`, and switches them on throughout the recording.
@@ -204,15 +198,12 @@ impl Recording {
         serde_json::to_string_pretty(self).expect("a recording is plain data")
     }
 
-    /// Validates the versions, the setup, the order of the actions and the length.
+    /// Validates the semantics, the setup, the order of the actions and the length.
     ///
     /// # Errors
     /// See [`RecordingError`].
     pub fn check(&self) -> Result<(), RecordingError> {
-        RecordingVersion { format: self.format, semantics: Some(self.semantics) }.check()?;
-        if self.format > FORMAT && !self.start.has_guests() {
-            return Err(RecordingError::Newer(self.format));
-        }
+        check_semantics(self.semantics)?;
         self.setup.check().map_err(RecordingError::Setup)?;
 
         let mut last = RunTimestamp::default();
@@ -233,35 +224,10 @@ impl Recording {
     }
 }
 
-/// The version fields of a recording, parsed without the rest.
-#[derive(Deserialize)]
-pub(super) struct RecordingVersion {
-    format: u32,
-    semantics: Option<u32>,
-}
-
-impl RecordingVersion {
-    /// Checks that the format and the semantics are supported.
-    pub(super) fn check(&self) -> Result<(), RecordingError> {
-        match (self.format, self.semantics) {
-            (0, _) => Err(RecordingError::NoFormat),
-            (format, _) if format > FORMAT_WITH_GUESTS => Err(RecordingError::Newer(format)),
-            (_, Some(0)) => Err(RecordingError::NoMeaning),
-            (_, Some(semantics)) if semantics > SEMANTICS => Err(RecordingError::NewerMeaning(semantics)),
-            _ => Ok(()),
-        }
-    }
-}
-
-/// Whether this JSON is a recording with guests, whatever else is wrong with it.
-#[inline(never)]
-fn has_guests(text: &str) -> bool {
-    let recording: serde_json::Value = serde_json::from_str(text).unwrap_or_default();
-    recording["start"]["state"].as_str().is_some_and(|state| StartState::State(state.into()).has_guests())
-}
-
-impl BoundedListItem for TimedAction {
-    fn too_many(list: &[TimedAction]) -> Option<LocalizedText> {
-        (list.len() > ACTIONS_MAX).then(|| say!("error-too-many-actions", most = ACTIONS_MAX))
+pub(super) fn check_semantics(semantics: u32) -> Result<(), RecordingError> {
+    match semantics {
+        0 => Err(RecordingError::NoMeaning),
+        1..=SEMANTICS => Ok(()),
+        _ => Err(RecordingError::NewerMeaning(semantics)),
     }
 }

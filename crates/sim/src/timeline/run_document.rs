@@ -3,7 +3,8 @@
 use super::EVENTS_MAX;
 use super::bounded_list_deserialisation::{BoundedListItem, bounded};
 use super::link::{self, LINK_JSON_MAX, LinkError, ShareLinkTooLong};
-use super::recorded_run_inputs::{ACTIONS_MAX, Recording, RecordingError, RecordingVersion, TEXT_MAX};
+use super::recorded_run_inputs::{ACTIONS_MAX, Recording, RecordingError, TEXT_MAX};
+use super::stored::{StoredCaption, find_refused_branch};
 use crate::file_type::{DetectedFileType, recognise};
 use crate::i18n::{LocalizedText, say};
 use crate::sim::Digest;
@@ -89,12 +90,14 @@ pub struct DigestMark {
 
 /// A sentence about a stretch of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[serde(from = "StoredCaption", into = "StoredCaption")]
 pub struct Caption {
     /// The event count at which the caption ends. It begins where the previous one ends.
     pub until: u64,
-    /// The caption as plain text.
-    pub text: String,
+    /// The large line, as plain text.
+    pub headline: String,
+    /// The smaller text below it, which may be empty.
+    pub detail: String,
 }
 
 /// The playback position and state with which a run opens.
@@ -281,8 +284,10 @@ impl RunDocument {
             (Some(0), _) => Err(DocumentError::NoVersion(0)),
             (Some(newer), _) if newer > DOCUMENT => Err(DocumentError::Newer(newer)),
             (Some(_), _) => {
-                let document: RunDocument = serde_json::from_str(text)
-                    .map_err(|why| newer_branch(text).unwrap_or(unreadable(why)))?;
+                let document: RunDocument = serde_json::from_str(text).map_err(|why| {
+                    find_refused_branch(text)
+                        .map_or(unreadable(why), |(number, why)| DocumentError::Branch(number, why))
+                })?;
                 document.check()?;
                 Ok(document)
             }
@@ -424,7 +429,9 @@ impl BranchData {
             return Err(say!("error-captions-out-of-order"));
         }
 
-        self.captions.iter().try_for_each(|caption| check_length("caption", &caption.text, CAPTION_MAX))
+        self.captions
+            .iter()
+            .try_for_each(|it| check_length("caption", &(it.headline.clone() + &it.detail), CAPTION_MAX))
     }
 }
 
@@ -449,21 +456,4 @@ fn wrong_file_error(text: &str) -> DocumentError {
         | DetectedFileType::Text) => DocumentError::NotOurs(kind),
         kind => DocumentError::Other(kind),
     }
-}
-
-/// Looks for a recording with an unsupported version, which would explain a parse error better.
-fn newer_branch(text: &str) -> Option<DocumentError> {
-    #[derive(Deserialize)]
-    struct BranchVersions {
-        branches: Vec<BranchFormatVersion>,
-    }
-    #[derive(Deserialize)]
-    struct BranchFormatVersion {
-        recording: RecordingVersion,
-    }
-
-    let BranchVersions { branches } = serde_json::from_str(text).ok()?;
-    (1..).zip(branches).find_map(|(number, BranchFormatVersion { recording })| {
-        recording.check().err().map(|why| DocumentError::Branch(number, why))
-    })
 }

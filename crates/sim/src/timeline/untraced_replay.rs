@@ -1,6 +1,5 @@
 //! Replays a recording for an observer, without the cost of the trace and digest of a [`Run`](super::Run).
 
-use super::recorded_guest_steps::{self, StartStateKind};
 use super::{EVENTS_MAX, Recording, RecordingError, RunTimestamp, StartState};
 use crate::raft::Guard;
 use crate::sim::{DynEventSink, EventSink, Setup, World};
@@ -98,14 +97,10 @@ impl StartState {
     /// If the setup or the starting state is invalid.
     pub fn world(&self, setup: &Setup) -> Result<World, RecordingError> {
         setup.check().map_err(RecordingError::Setup)?;
-        match self.kind() {
-            StartStateKind::NewCluster => Ok(World::new(setup)),
-            StartStateKind::WithGuests(text) => {
-                recorded_guest_steps::initial_world(setup, text).map_err(RecordingError::Start)
-            }
-            StartStateKind::Shorthand(text) => {
-                World::from_shorthand(setup, text).map_err(RecordingError::Start)
-            }
+        match self {
+            StartState::Empty => Ok(World::new(setup)),
+            StartState::State(text) => World::from_shorthand(setup, text).map_err(RecordingError::Start),
+            StartState::Guests(guests) => guests.world(setup).map_err(RecordingError::Start),
         }
     }
 }

@@ -3,7 +3,6 @@
 //! The world needs a guest's answer synchronously, which a worker cannot give. So the worker plays the same
 //! run ahead, and its answers are added to the branch's recording. Playback waits where they end.
 
-use super::recorded_guest_steps;
 use super::{StartState, TimedAction, Timeline};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::Unobserved;
@@ -35,25 +34,21 @@ impl Timeline {
     /// Takes the answers for the first `events` events of this branch, and does the actions that waited for them.
     ///
     /// # Errors
-    /// If the answers cannot be parsed, or contradict earlier ones.
+    /// If the start has no guests, or its answers contradict earlier ones.
     pub fn take_answers(&mut self, start: StartState, events: u64) -> Result<(), LocalizedText> {
-        let (old, new) = (
-            recorded_guest_steps::from_start_state(&self.recording().start),
-            recorded_guest_steps::from_start_state(&start),
-        );
-        let (Some(old), Some(new)) = (old, new) else {
+        let (Some(old), Some(new)) = (self.recording().start.guests(), start.guests()) else {
             return Err(say!("error-recording-answers", line = 1_u32));
         };
 
         let known = self.branch().answered.unwrap_or(self.events_known());
         // The old list may have extra answers, since an action takes over the number of an event that was
         // played ahead.
-        if let Some(answer) = new.first_missing(&old, EventId(known.min(events))) {
+        if let Some(answer) = new.steps.first_missing(&old.steps, EventId(known.min(events))) {
             return Err(say!("guest-not-deterministic", server = answer.server));
         }
 
         if events >= known {
-            self.run.world.attach_guests(self.run.world.guest_ids(), Arc::new(new));
+            self.run.world.attach_guests(self.run.world.guest_ids(), Arc::clone(&new.steps) as _);
             self.run.recording.start = start.clone();
             let branch = self.branch_mut();
             (branch.recording.start, branch.answered) = (start, Some(events));

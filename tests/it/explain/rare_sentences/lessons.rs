@@ -3,7 +3,7 @@
 use super::{check, error, lines};
 use wavetank::learn::grade::AssignmentGrader;
 use wavetank::learn::lesson::{TEXT_MAX, judge, parse, question, sorting};
-use wavetank::learn::progress::{LessonProgress, SubmittedSolution};
+use wavetank::learn::progress::{LessonProgress, Solution, SubmittedSolution};
 
 /// A challenge whose body begins on line 11.
 fn lesson(body: &str) -> String {
@@ -76,7 +76,11 @@ fn a_run_with_too_many_events_is_not_graded() {
     let lesson = parse(&lesson("").replace("servers 3\nmanual", "servers 1\noption heartbeat 1ms")).unwrap();
     let mut run = lesson.opening(0).unwrap().recording();
     run.end.at_us = 300_000_000;
-    let works = vec![SubmittedSolution { step: 0, goals: vec![0], from: 0, run: run.into() }];
+    let works = vec![SubmittedSolution {
+        step: 0,
+        goals: vec![0],
+        solution: Solution::Run { from: 0, run: run.into() },
+    }];
     let grade =
         AssignmentGrader::new(lesson).unwrap().grade(&LessonProgress { works, ..LessonProgress::default() });
     check([(format!("{:?}", grade.tasks), "more than 200,000 events, which is too many to replay")]);

@@ -63,7 +63,11 @@ fn example_document() -> RunDocument {
         fork,
         recording: run.recording(),
         marks: mark(&run),
-        captions: vec![Caption { until: fork, text: "Nothing happens yet.".into() }],
+        captions: vec![Caption {
+            until: fork,
+            headline: "Nothing happens yet.".into(),
+            detail: String::new(),
+        }],
     });
     document.current = 1;
     document.open = InitialPlayback { events: Some(fork), playing: false };

@@ -72,10 +72,10 @@ fn lines(recording: &Recording) -> String {
     fn json(part: &impl Serialize) -> String {
         serde_json::to_string(part).expect("a recording is plain data")
     }
-    let Recording { format, semantics, start, setup, actions, end } = recording;
+    let Recording { semantics, start, setup, actions, end } = recording;
     let actions: Vec<String> = actions.iter().map(json).collect();
     let parts = [
-        format!("\"format\":{format},\"semantics\":{semantics}"),
+        format!("\"format\":1,\"semantics\":{semantics}"),
         format!("\"start\":{}", json(start)),
         format!("\"setup\":{}", json(setup)),
         format!("\"actions\":[\n{}\n]", actions.join(",\n")),

@@ -5,7 +5,6 @@ use super::{answer, cluster, s, say};
 use wavetank::console::{ConsoleOutput, ConsoleShell, complete};
 use wavetank::kv::Op;
 use wavetank::learn::lesson::{TaskAttempt, parse};
-use wavetank::sim::sites::SiteLayout;
 use wavetank::sim::{Action, Endpoint, NetworkLinkOptions};
 use wavetank::timeline::Run;
 
@@ -20,8 +19,7 @@ fn play(lines: &str) -> Run {
 }
 
 fn describe_sites(run: &Run) -> String {
-    SiteLayout::from_world(run.world())
-        .map_or("none".into(), |it| format!("{} {}", it.sites_text(), it.rtt_text()))
+    run.world().sites().cloned().map_or("none".into(), |it| format!("{} {}", it.sites_text(), it.rtt_text()))
 }
 
 fn list_links(run: &Run) -> Vec<NetworkLinkOptions> {

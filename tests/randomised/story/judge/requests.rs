@@ -102,7 +102,7 @@ impl Judge<'_> {
 
     pub(super) fn action(&self, said: Said) -> Option<bool> {
         let EventKind::Acted { action, .. } = &self.round.last().what else { return None };
-        let sites = wavetank::sim::sites::SiteLayout::from_world(self.run.world());
+        let sites = self.run.world().sites().cloned();
         Some(match (said.0.name(), action) {
             ("story-drops", Action::Drop { .. }) | ("story-links", Action::SetLink { .. }) => {
                 said.number("count") == self.round.events().len() as u64

@@ -34,6 +34,7 @@ pub(crate) fn describe_timeout(
         }
         Timer::Transfer => transfer_timeout(event, id),
         Timer::CatchUp => catch_up_timeout(event, id),
+        Timer::Custom => fallback_sentence(EventCategory::Election, "§5.2"),
     }
 }
 

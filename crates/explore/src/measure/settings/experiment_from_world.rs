@@ -7,7 +7,7 @@ use crate::i18n::{LocalizedText, say};
 use crate::measure::metric::TrialMetric;
 use crate::raft::{Rules, ServerId};
 use crate::sim::options::number_parsing_and_formatting::range_text;
-use crate::sim::sites::{SiteLayout, site_letter};
+use crate::sim::sites::site_letter;
 use crate::sim::{Endpoint, NetworkLinkOptions, SimOptions, World, options};
 
 impl Experiment {
@@ -25,7 +25,7 @@ impl Experiment {
         let mut lines = vec!["commit".into(), format!("servers={}", voters.len())];
         lines.extend(list_options(world.options()));
         // If some servers don't vote, the voters get new numbers, and their links are listed one by one.
-        let sites = if voters.len() == world.servers().len() { SiteLayout::from_world(world) } else { None };
+        let sites = if voters.len() == world.servers().len() { world.sites().cloned() } else { None };
         if let Some(sites) = &sites {
             let letters = Vec::from_iter((0..sites.groups().len()).map(|site| site_letter(site).to_string()));
             lines.push(format!("sites={}", sites.sites_text()));

@@ -28,7 +28,7 @@ use crate::raft::{self, Index, ServerId};
 use crate::sim::guest_server_interface::{GuestStepInput, GuestStepResult};
 use crate::sim::{Event, EventKind, PacketName, Setup};
 use crate::stages_and_checks::JudgeCheck;
-use crate::timeline::recorded_guest_steps::{RecordedGuestStep, RecordedGuestSteps};
+use crate::timeline::guest_steps::{RecordedGuestStep, RecordedGuestSteps};
 use crate::timing::time_scale::GuestTimeScale;
 use crate::transcript_step::{FailureTranscriptStep, RecordedStepSummary};
 use crate::verdict_text::say;

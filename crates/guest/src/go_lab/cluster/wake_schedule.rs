@@ -4,9 +4,8 @@
 //! often than its timers ask. They still fire at their own times, but what they send leaves a little later.
 
 use crate::protocol::server_step_record::{GuestInput, GuestStep};
-use crate::raft::{Effect, MessageBody, TimerRange};
+use crate::raft::{Effect, MessageBody, Timer, TimerRange};
 use crate::sim::guest_server_interface::GuestStepInput;
-use crate::sim::guest_values::CUSTOM_TIMER;
 use crate::sim::{RandomSamplePurpose, sample, within};
 use crate::timing::time_scale::GuestTimeScale;
 
@@ -92,6 +91,6 @@ impl GoServerWakeSchedule {
         let due_us = self.due_us.unwrap_or(latest_us).min(latest_us).max(earliest_us).max(now_us + 1);
 
         let length = TimerRange { min_us: due_us - now_us, max_us: due_us - now_us };
-        (self.timer_us.replace(due_us) != Some(due_us)).then_some(Effect::SetTimer(CUSTOM_TIMER, length))
+        (self.timer_us.replace(due_us) != Some(due_us)).then_some(Effect::SetTimer(Timer::Custom, length))
     }
 }

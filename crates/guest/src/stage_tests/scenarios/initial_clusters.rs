@@ -2,7 +2,7 @@
 
 use crate::cluster::protocol_host::GuestUnderTest;
 use crate::cluster::test_cluster_run::{GuestTestRun, empty_followers};
-use crate::raft::{Options, ServerSet, TimerRange};
+use crate::raft::{ServerSet, TimerRange};
 use crate::sim::notation::{self, ServerShorthand};
 use crate::sim::{NetworkLinkOptions, Setup, SimOptions};
 use crate::stage_tests::liveness::SECOND_US;

@@ -4,9 +4,9 @@
 //! run is replayed beside the new one to see what each move meant.
 
 use crate::learn::lesson::LessonTask;
-use crate::learn::progress::SubmittedSolution;
+use crate::learn::progress::{Solution, SubmittedSolution};
 use crate::sim::{Action, Packet, PacketContent, PacketName};
-use crate::timeline::{ReplayCursor, Run, RunTimestamp};
+use crate::timeline::{Recording, ReplayCursor, Run, RunTimestamp};
 use std::mem::discriminant;
 
 /// A student's run, and the one in which its moves are repeated.
@@ -20,45 +20,46 @@ struct Replay {
 
 /// Returns the runs that a solution's moves produce from the task's start. They have yet to be graded.
 pub(in crate::learn) fn replay_moves(
-    solution: &SubmittedSolution,
+    work: &SubmittedSolution,
     task: &LessonTask,
     events_max: u64,
 ) -> Vec<SubmittedSolution> {
-    let replays = [Replay::at_start(solution, task, events_max), Replay::at_turn(solution, task, events_max)];
-    replays.into_iter().filter_map(|replay| replay?.finish(solution)).collect()
+    let Solution::Run { from, run } = &work.solution else { return Vec::new() };
+    let replays = [Replay::at_start(run, task, events_max), Replay::at_turn(run, *from, task, events_max)];
+    let solutions = replays.into_iter().filter_map(|replay| replay?.finish(run, *from));
+    solutions.map(|solution| SubmittedSolution { solution, ..work.clone() }).collect()
 }
 
 impl Replay {
     /// Begins after the `start` block, so that the student keeps their own way through the steps before the task.
-    fn at_start(solution: &SubmittedSolution, task: &LessonTask, events_max: u64) -> Option<Replay> {
+    fn at_start(recording: &Recording, task: &LessonTask, events_max: u64) -> Option<Replay> {
         let given = task.given();
         let has_earlier_moves = task.begun().actions().len() > given.actions.len();
-        if !has_earlier_moves || !solution.run.actions.starts_with(&given.actions) {
+        if !has_earlier_moves || !recording.actions.starts_with(&given.actions) {
             return None;
         }
 
-        let (old, _) = replay_until(solution, events_max, |run| run.actions().len() == given.actions.len())?;
+        let (old, _) = replay_until(recording, events_max, |run| run.actions().len() == given.actions.len())?;
         Some(Replay { old, new: Run::replay(given).ok()?, turn_us: given.end.at_us, events_max })
     }
 
     /// Begins at the student's turn, after the lesson's own way through the steps before the task.
-    fn at_turn(solution: &SubmittedSolution, task: &LessonTask, events_max: u64) -> Option<Replay> {
-        let (mut old, rest) =
-            replay_until(solution, events_max, |run| run.world().events() >= solution.from)?;
+    fn at_turn(recording: &Recording, turn: u64, task: &LessonTask, events_max: u64) -> Option<Replay> {
+        let (mut old, rest) = replay_until(recording, events_max, |run| run.world().events() >= turn)?;
         let new = task.begun().clone();
 
         // The turn began between two events. Within those bounds, assume that its time hasn't changed.
-        let latest_us = rest.next_us(&mut old).unwrap_or(solution.run.end.at_us);
+        let latest_us = rest.next_us(&mut old).unwrap_or(recording.end.at_us);
         let turn_us = new.world().now_us().min(latest_us).max(old.world().now_us());
         Some(Replay { old, new, turn_us, events_max })
     }
 
-    fn finish(mut self, solution: &SubmittedSolution) -> Option<SubmittedSolution> {
+    fn finish(mut self, recording: &Recording, turn: u64) -> Option<Solution> {
         let began_us = self.new.world().now_us();
         let mut from = self.new.world().events();
-        for done in solution.run.actions.get(self.old.actions().len()..)? {
+        for done in recording.actions.get(self.old.actions().len()..)? {
             self.advance(done.when, began_us)?;
-            if self.old.world().events() <= solution.from {
+            if self.old.world().events() <= turn {
                 from = self.new.world().events();
             }
 
@@ -69,8 +70,8 @@ impl Replay {
             let _ = self.old.act(done.action.clone());
         }
 
-        self.advance(solution.run.end, began_us)?;
-        Some(SubmittedSolution { from, run: self.new.recording().into(), ..solution.clone() })
+        self.advance(recording.end, began_us)?;
+        Some(Solution::Run { from, run: self.new.recording().into() })
     }
 
     /// Brings the old run to a moment, and lets as much happen in the new one.
@@ -125,11 +126,11 @@ fn list_alike(run: &Run, packet: &Packet) -> Vec<PacketName> {
 }
 
 fn replay_until(
-    solution: &SubmittedSolution,
+    recording: &Recording,
     events_max: u64,
     is_there: impl Fn(&Run) -> bool,
 ) -> Option<(Run, ReplayCursor)> {
-    let (mut run, mut rest) = ReplayCursor::begin(&solution.run).ok()?;
+    let (mut run, mut rest) = ReplayCursor::begin(recording).ok()?;
     while !is_there(&run) {
         if !rest.step(&mut run, &mut |_, _| {}) || run.world().events() > events_max {
             return None;

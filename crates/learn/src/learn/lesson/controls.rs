@@ -21,7 +21,6 @@ pub struct LessonButtonOrSlider {
     pub plays: bool,
     /// Its commands, with `{}` for a slider's value.
     commands: Vec<String>,
-    format: LessonFormat,
     /// Whether the lesson has sites, whose links have to follow the commands.
     pub(super) updates_links: bool,
 }
@@ -49,17 +48,10 @@ impl LessonButtonOrSlider {
             false => (commands.into(), None),
         };
 
-        let mut commands: Vec<String> =
-            format.split_commands(&commands).iter().map(|command| command.trim().into()).collect();
+        let mut commands = format.upgrade_control(&commands);
         let plays = commands.pop_if(|last| last == "play").is_some();
-        let control = LessonButtonOrSlider {
-            label: label.trim().into(),
-            range,
-            plays,
-            commands,
-            format,
-            updates_links: false,
-        };
+        let control =
+            LessonButtonOrSlider { label: label.trim().into(), range, plays, commands, updates_links: false };
 
         if control.moves(control.first_value())?.iter().any(|one| one.command.is_wait()) {
             return Err(say!("lesson-control-waits"));
@@ -83,7 +75,7 @@ impl LessonButtonOrSlider {
 
     fn moves(&self, value: u32) -> Result<Vec<LessonCommand>, LocalizedText> {
         // Errors are reported at the control's line, so the commands need none.
-        self.fill_commands(value).map(|command| LessonCommand::parse(0, &command, self.format)).collect()
+        self.fill_commands(value).map(|command| LessonCommand::parse(0, &command)).collect()
     }
 
     /// Returns the servers that the control's commands name.

@@ -31,11 +31,21 @@ fn requote_line(line: &str) -> Option<String> {
         Ok(command) if !statement.is_empty() => (command, ""),
         _ => (read_whole_line(statement).ok()?, &line[statement.len()..]),
     };
+    Some(requote(line, command)? + comment)
+}
+
+/// Rewrites a command of a lesson in format 1 or 2 so that it does the same in a script.
+pub(super) fn requote_lesson_line(line: &str) -> String {
+    read_lesson_line(line).ok().and_then(|command| requote(line, command)).unwrap_or_else(|| line.into())
+}
+
+/// Returns a line for a command that `line` no longer means.
+fn requote(line: &str, command: Command) -> Option<String> {
     match command {
         _ if parse_in(line, Place::Script).as_ref() == Ok(&command) => None,
-        Command::Ask(request) => Some(format!("{request}{comment}")),
+        Command::Ask(request) => Some(request.to_string()),
         Command::Propose(server, Op::Put { key, value }) => {
-            Some(format!("propose {server} {} = {}{comment}", quote(&key), quote(&value)))
+            Some(format!("propose {server} {} = {}", quote(&key), quote(&value)))
         }
         _ => None,
     }

@@ -3,7 +3,6 @@
 //! The parser only keeps their lines. So the page needs the code of experiments only when it shows one.
 
 use super::experiment_cache::ExperimentResultsCache;
-use super::format::LessonFormat;
 use super::{ChoiceCorrectnessRule, LessonError, LessonStep};
 use crate::explore::measure::{Experiment, ExperimentResults, MeasuredClaim, ResultFocus};
 use crate::i18n::{LocalizedText, say};
@@ -25,7 +24,8 @@ pub struct ExperimentLessonStep {
     /// The slider positions that must reach the goals, and those that must not.
     pub(super) solutions: Vec<TextWithLineNumber>,
     pub(super) wrong: Vec<TextWithLineNumber>,
-    pub(super) format: LessonFormat,
+    /// Whether the block has the current defaults unless it names others.
+    pub(super) has_current_defaults: bool,
 }
 
 fn at_line(line: usize) -> impl Fn(LocalizedText) -> LessonError {
@@ -39,7 +39,7 @@ impl ExperimentLessonStep {
     /// What is wrong with the block, and in which line of the lesson.
     pub fn experiment(&self) -> Result<Experiment, LessonError> {
         let (line, text) = &self.block;
-        let experiment = match self.format.has_current_defaults() {
+        let experiment = match self.has_current_defaults {
             true => Experiment::parse_interactive(text),
             false => Experiment::parse_lesson_block(text),
         };

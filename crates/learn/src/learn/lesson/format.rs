@@ -3,7 +3,7 @@
 //! **A format keeps its meaning**, since students' work is graded against it. What a release refused may begin to
 //! work in all formats. Anything else needs a new one.
 
-use super::earlier_commands::read_lesson_line;
+use super::earlier_commands::{read_lesson_line, requote_lesson_line};
 use super::markdown_line_parser::{HEAD_2, split_keyword};
 use crate::console::{self, Command, Place};
 use crate::i18n::LocalizedText;
@@ -72,12 +72,15 @@ impl LessonFormat {
         }
     }
 
-    /// Returns the commands of a button, which have semicolons between them.
-    pub(super) fn split_commands(self, text: &str) -> Vec<&str> {
+    /// Returns the commands of a button or a slider as a script would have them. Semicolons separate them.
+    pub(super) fn upgrade_control(self, text: &str) -> Vec<String> {
         if self >= LessonFormat::Three {
             console::split_at_semicolons(console::before_comment(text))
+                .iter()
+                .map(|it| it.trim().into())
+                .collect()
         } else {
-            text.split(';').collect()
+            text.split(';').map(str::trim).map(requote_lesson_line).collect()
         }
     }
 

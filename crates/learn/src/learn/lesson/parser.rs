@@ -48,6 +48,7 @@ pub fn parse(text: &str) -> Result<Lesson, Vec<LessonError>> {
 /// A lesson as far as it could be read.
 pub(super) struct ParsedLesson {
     pub(super) lesson: Lesson,
+    pub(super) format: LessonFormat,
     /// The syntax errors, sorted by line.
     pub(super) errors: Vec<LessonError>,
     /// Each line without its HTML comments, and its role.
@@ -65,7 +66,7 @@ impl ParsedLesson {
         }
         let text = markdown_line_parser::normalised(text);
         let parsed = LessonParser::new(&text, true).read(&text);
-        if parsed.errors.is_empty() || parsed.lesson.is_strict() {
+        if parsed.errors.is_empty() || parsed.lesson.is_strict {
             return Ok(parsed);
         }
 
@@ -76,6 +77,7 @@ impl ParsedLesson {
 }
 
 struct LessonParser<'a> {
+    format: LessonFormat,
     lines: Peekable<Lines<'a>>,
     /// The lines that were read.
     written: Vec<&'a str>,
@@ -114,6 +116,7 @@ impl<'a> LessonParser<'a> {
     fn new(text: &'a str, lenient: bool) -> LessonParser<'a> {
         let format = LessonFormat::of(text);
         LessonParser {
+            format,
             lines: text.lines().peekable(),
             line: 0,
             written: Vec::new(),
@@ -125,7 +128,7 @@ impl<'a> LessonParser<'a> {
             pending_text: Vec::new(),
             seen: Vec::new(),
             lesson: Lesson {
-                format,
+                is_strict: format.is_strict(),
                 sets_up_screen: format.has_presentation(),
                 asks_rule: !format.has_presentation(),
                 ..Lesson::default()
@@ -142,21 +145,17 @@ impl<'a> LessonParser<'a> {
 
     fn read(mut self, text: &str) -> ParsedLesson {
         self.parse_lesson();
-        let LessonParser { mut lesson, mut errors, assignment, roles, .. } = self;
+        let LessonParser { mut lesson, mut errors, assignment, roles, format, .. } = self;
         sort_by_key(&mut errors, |error| error.line);
 
         lesson.is_assignment = assignment.is_some();
-        let version = |with_key| version::version(&lesson, text, with_key);
+        let version = |with_key| version::version(&lesson, text, format, with_key);
         (lesson.version, lesson.students_version) = match assignment {
             Some(named) => (named.clone(), named),
             None => (version(true), version(false)),
         };
-        super::sites::update_links_throughout(&mut lesson);
-        ParsedLesson { lesson, errors, lines: text.lines().map(String::from).zip(roles).collect() }
-    }
-
-    fn format(&self) -> LessonFormat {
-        self.lesson.format
+        super::sites::update_links_throughout(&mut lesson, format);
+        ParsedLesson { lesson, format, errors, lines: text.lines().map(String::from).zip(roles).collect() }
     }
 
     fn next(&mut self) -> Option<&'a str> {
@@ -225,7 +224,7 @@ impl<'a> LessonParser<'a> {
 
     /// Returns the step that begins in the next line. In format 1, it offers all tools.
     fn begin_step(&self) -> LessonStep {
-        let tools = self.format().has_presentation().then(Vec::new);
+        let tools = self.format.has_presentation().then(Vec::new);
         LessonStep { line: self.line + 1, tools, ..LessonStep::default() }
     }
 
@@ -258,7 +257,7 @@ impl<'a> LessonParser<'a> {
                 ("minutes" | "par", _) => {
                     self.report(self.line, say!("lesson-no-number", name, found = value))
                 }
-                _ if self.format().has_presentation() => self.head_of_format_2(name, value),
+                _ if self.format.has_presentation() => self.head_of_format_2(name, value),
                 _ => self.unknown("head", name, &HEAD_2[..4]),
             }
         }
@@ -269,7 +268,7 @@ impl<'a> LessonParser<'a> {
     }
 
     fn head_words(&self) -> &'static [&'static str] {
-        if self.format().has_presentation() { &HEAD_2 } else { &HEAD }
+        if self.format.has_presentation() { &HEAD_2 } else { &HEAD }
     }
 
     fn next_of_head(&mut self) -> Option<&'a str> {
@@ -331,7 +330,7 @@ impl<'a> LessonParser<'a> {
             return self.parse_choice(choice, step);
         }
 
-        let quote = if self.format().has_markdown_layout() { ">" } else { "> " };
+        let quote = if self.format.has_markdown_layout() { ">" } else { "> " };
         if let Some((question, reply)) = step.question.as_mut().zip(line.trim_start().strip_prefix(quote)) {
             return self.parse_reply(reply, question);
         }
@@ -356,7 +355,7 @@ impl<'a> LessonParser<'a> {
         let margin: &[char] = if above.trim_start().starts_with('>') { &[' ', '>'] } else { &[' '] };
         let bare = line.trim_start_matches(margin);
         let is_known = |(word, _)| DIRECTIVES.contains(&word) || DIRECTIVES_2.contains(&word);
-        if self.format().has_markdown_layout() && lower_case_keyword(bare).is_some_and(is_known) {
+        if self.format.has_markdown_layout() && lower_case_keyword(bare).is_some_and(is_known) {
             bare
         } else {
             line
@@ -390,20 +389,20 @@ impl<'a> LessonParser<'a> {
                     None => self.report(self.line, say!("lesson-reason-without-question")),
                 }
             }
-            _ if (DIRECTIVES_2.contains(&word) || word == ENDING) && !self.format().has_presentation() => {
+            _ if (DIRECTIVES_2.contains(&word) || word == ENDING) && !self.format.has_presentation() => {
                 self.report(self.line, say!("lesson-needs-format", word));
             }
             "goal" | "kept" => {
-                let part =
-                    match experiments::split_condition(rest).filter(|_| self.format().has_presentation()) {
-                        // No run reaches this goal: only the experiment's results do.
-                        Some((words, condition)) => {
-                            self.measured.goals.push((self.line, condition.trim().into()));
-                            self.labelled_goal(&format!("{words}:: leaders < 0"))
-                        }
-                        None => self.labelled_goal(rest),
-                    };
-                let is_kept = word == "kept" || !self.format().has_presentation();
+                let part = match experiments::split_condition(rest).filter(|_| self.format.has_presentation())
+                {
+                    // No run reaches this goal: only the experiment's results do.
+                    Some((words, condition)) => {
+                        self.measured.goals.push((self.line, condition.trim().into()));
+                        self.labelled_goal(&format!("{words}:: leaders < 0"))
+                    }
+                    None => self.labelled_goal(rest),
+                };
+                let is_kept = word == "kept" || !self.format.has_presentation();
                 step.goals.extend(part.map(|part| LabelledGoal { is_kept, ..part }));
             }
             "show" | "focus" | "point" | "values" | "do" | "slider" | "inserted" => {

@@ -1,6 +1,5 @@
 //! Converts a recorded run into the commands of a lesson.
 
-use super::format::LessonFormat;
 use super::script::LessonCommand;
 use crate::console::{ClientRequest, ConsoleShell, ServerRef, WAIT_US_MAX, changed_options, format_time};
 use crate::kv::Op;
@@ -94,7 +93,7 @@ pub(crate) fn apply_as_line(run: &mut Run, action: &Action, further: Vec<String>
     let saved = serde_json::to_string(action).ok();
     for line in readable_command(action).into_iter().chain(further).chain(saved) {
         let mut tried = run.clone();
-        let done = LessonCommand::parse(1, &line, LessonFormat::Three)
+        let done = LessonCommand::parse(1, &line)
             .is_ok_and(|one| one.perform(&mut tried, &mut ConsoleShell::new()).is_ok());
         if done && is_same(&tried, run.actions().len()) {
             *run = tried;

@@ -1,9 +1,8 @@
 //! Plays the commands of a lesson's block, including those that let time pass.
 
 use super::LessonError;
-use super::format::LessonFormat;
 use crate::check::goal::{Goal, GoalMonitor};
-use crate::console::{self, Command, ConsoleOutput, ConsoleShell, EVENTS_MAX, WAIT_US_MAX};
+use crate::console::{self, Command, ConsoleOutput, ConsoleShell, EVENTS_MAX, Place, WAIT_US_MAX};
 use crate::i18n::{LocalizedText, say};
 use crate::sim::Action;
 use crate::timeline::Run;
@@ -34,14 +33,13 @@ pub struct LessonCommand {
 }
 
 impl LessonCommand {
-    /// Parses a command that acts on a run which has begun.
-    pub(super) fn parse(
-        line: usize,
-        text: &str,
-        format: LessonFormat,
-    ) -> Result<LessonCommand, LocalizedText> {
-        let text = text.trim();
-        match format.read_command(text)? {
+    pub(super) fn parse(line: usize, text: &str) -> Result<LessonCommand, LocalizedText> {
+        LessonCommand::new(line, text.trim(), console::parse_in(text.trim(), Place::Script)?)
+    }
+
+    /// Fails unless the command acts on a run that has begun.
+    pub(super) fn new(line: usize, text: &str, command: Command) -> Result<LessonCommand, LocalizedText> {
+        match command {
             Command::Nothing | Command::Clear | Command::Open(_) => Err(say!("lesson-no-move", found = text)),
             Command::Servers(_) => Err(say!("lesson-only-at-start", word = "servers")),
             Command::Seed(_) => Err(say!("lesson-only-at-start", word = "seed")),
@@ -61,7 +59,7 @@ impl LessonScript {
     /// The first invalid line.
     pub fn read(lines: &[String]) -> Result<LessonScript, LessonError> {
         let read = |(line, text): (usize, &String)| {
-            LessonCommand::parse(line, text, LessonFormat::Three).map_err(|what| LessonError { line, what })
+            LessonCommand::parse(line, text).map_err(|what| LessonError { line, what })
         };
         Ok(LessonScript::new(1, (1..).zip(lines).map(read).collect::<Result<_, _>>()?))
     }

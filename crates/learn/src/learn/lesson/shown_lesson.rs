@@ -121,7 +121,7 @@ fn read_blocks(parsed: &ParsedLesson, step: &LessonStep, names: &[&str]) -> Vec<
         if let Some(name) = fence_name(line) {
             is_inside = names.iter().any(|wanted| wanted.eq_ignore_ascii_case(name));
         } else if is_inside {
-            let line = join_words(parsed.lesson.format.strip_comment(line));
+            let line = join_words(parsed.format.strip_comment(line));
             // Pasting the votes that the checker suggests does not change what is asked.
             let state = line.starts_with("S1").then(|| VotedState::parse(&line).ok()).flatten();
             let state = state.map(|state| state.with_assumed_votes().to_string());

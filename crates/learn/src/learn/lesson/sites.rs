@@ -2,6 +2,7 @@
 //! record the same actions as in earlier releases, or work that was handed in would no longer fit them.
 
 use super::Lesson;
+use super::format::LessonFormat;
 use crate::console::Command;
 
 impl Lesson {
@@ -17,14 +18,14 @@ impl Lesson {
 }
 
 /// Each block and control runs in a console of its own, so each has to be told of the sites.
-pub(super) fn update_links_throughout(lesson: &mut Lesson) {
-    if !lesson.has_sites() && !lesson.format.updates_links() {
+pub(super) fn update_links_throughout(lesson: &mut Lesson, format: LessonFormat) {
+    if !lesson.has_sites() && !format.updates_links() {
         return;
     }
 
     for step in &mut lesson.steps {
         if let Some(block) = &mut step.opening {
-            block.script.updates_links = lesson.format.updates_links();
+            block.script.updates_links = format.updates_links();
         }
         let then = step.question.iter_mut().flat_map(|question| &mut question.then);
         for script in then.chain(&mut step.solutions).chain(&mut step.wrong_ways) {

@@ -1,7 +1,8 @@
 //! The version of a lesson, which ties stored work to what the lesson asked.
 
-use super::corrections::restore_released_version;
+use super::format::LessonFormat;
 use super::{AnswerKind, ExperimentLessonStep, Lesson};
+use crate::learn::released_lessons::restore_released_version;
 use crate::sim::Digest;
 
 impl Lesson {
@@ -19,9 +20,8 @@ pub fn unversioned(progress_name: &str) -> &str {
 }
 
 /// Computes a [`Lesson::version`], or without the key a [`Lesson::students_version`].
-pub(super) fn version(lesson: &Lesson, text: &str, with_key: bool) -> String {
+pub(super) fn version(lesson: &Lesson, text: &str, format: LessonFormat, with_key: bool) -> String {
     let lines: Vec<&str> = text.lines().collect();
-    let format = lesson.format;
     let line =
         |number: usize| format.strip_comment(lines.get(number - 1).copied().unwrap_or_default()).trim();
     let mut digest = Digest::default();

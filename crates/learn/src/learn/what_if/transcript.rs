@@ -192,7 +192,7 @@ impl Transcript {
     #[must_use]
     pub fn captions(&self) -> Vec<Caption> {
         let changing = (0..self.lines.len()).filter(|at| self.changes_run(*at));
-        changing.map(|at| self.caption(at).store(self.lines[at].until)).collect()
+        changing.map(|at| self.caption(at).until(self.lines[at].until)).collect()
     }
 }
 

@@ -8,7 +8,7 @@ use crate::state::setup::screen_route::{EditorContent, ScreenRoute};
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
-use wavetank_explain::explain::{CaptionText, split_headline};
+use wavetank_explain::explain::CaptionText;
 use wavetank_learn::learn::examples::{self, FIRST};
 use wavetank_learn::learn::what_if::Transcript;
 use wavetank_raft::Rules;
@@ -173,8 +173,9 @@ fn the_headline_of_a_figures_part_is_its_first_sentence() {
         };
         for CaptionText { headline, detail } in view.steps.iter().map(|it| &it.text) {
             let whole = format!("{headline} {detail}");
-            let (first, rest) = split_headline(&whole);
-            assert_eq!((&format!("{first}."), rest), (headline, detail.as_str()), "{name}");
+            let guessed = serde_json::from_value(serde_json::json!({ "until": 0, "text": whole })).unwrap();
+            let guessed = CaptionText::of_caption(&guessed);
+            assert_eq!((&guessed.headline, &guessed.detail), (headline, detail), "{name}");
             count += 1;
         }
     }

@@ -27,7 +27,7 @@ fn open_file(address: &str, recording: Recording) -> Tab {
 fn open_result(address: &str) -> Tab {
     let tab = Tab::open(address);
     let recording = Recording::from_json(&read("../../static/broken/oneVotePerTerm.json")).unwrap();
-    let captions = vec![Caption { until: 4, text: "A first move.".into() }];
+    let captions = vec![Caption { until: 4, headline: "A first move.".into(), detail: String::new() }];
     tab.run().open_as_walkthrough(recording, "Found", captions, 0).unwrap();
     tab
 }

@@ -90,6 +90,45 @@ fn an_earlier_lesson_points_to_its_successor_and_is_on_the_map_once_it_is_begun(
 }
 
 #[test]
+fn work_on_an_archived_version_opens_in_it_until_the_learner_works_in_todays() {
+    let old = r#"{"lesson":"figure-8@1ea29002","step":3,"done":true,"answers":[[3,{"chosen":0,"right":1}]]}"#;
+    let learner = Learner::with_progress("?lesson=figure-8&step=4", &format!(r#"{{"lessons":[{old}]}}"#));
+    assert_eq!(learner.lesson().progress.answers, [(3, RecordedAnswer { chosen: 0, right: 1 })]);
+    assert!(!learner.lesson().lesson.is_strict, "it is the text in format 2");
+
+    // A look at today's version changes nothing.
+    assert!(learner.render().has("[data-do=lesson-successor]"));
+    learner.begin(learner.lesson().course_position.as_ref().unwrap().newer_version.unwrap(), 0);
+    let learner = learner.reload();
+    let today = learner.lesson().progress.lesson;
+    assert!(learner.lesson().lesson.is_strict && !learner.render().has("[data-do=lesson-successor]"));
+    learner.click("lesson-next");
+    learner.begin("figure-8", 4);
+    assert_eq!(learner.lesson().progress.lesson, "figure-8@1ea29002");
+
+    learner.begin(&today, 4);
+    learner.answer(1);
+    assert!(learner.show_map().has("[data-lesson=figure-8][data-state=done]"));
+    learner.begin("figure-8", 4);
+    assert_eq!(learner.lesson().progress.lesson, today);
+    learner.begin("figure-8@1ea29002", 4);
+    assert_eq!(learner.lesson().progress.answers.len(), 1);
+}
+
+#[test]
+fn a_review_in_one_version_says_nothing_of_another() {
+    let today = wavetank_learn::learn::released_lessons::list_versions("figure-8").last().unwrap();
+    let progress =
+        r#"{"lessons":[{"lesson":"figure-8@1ea29002","done":true,"answers":[[3,{"chosen":0,"right":1}]]}]}"#;
+    let learner = Learner::with_progress("?lesson=review:figure-8&step=4", progress);
+    learner.answer(2);
+    assert!(!learner.show_map().has("[data-do=course-review]"));
+    learner.begin(today, 4);
+    learner.answer(1);
+    learner.show_map().assert_says("[data-lesson=figure-8]", "1 to review");
+}
+
+#[test]
 fn answers_about_the_studys_topics_stand_beside_the_students_results() {
     let learner = Learner::open("?lesson=study-before");
     learner.click("lesson-next");

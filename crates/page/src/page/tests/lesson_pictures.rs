@@ -47,7 +47,7 @@ fn an_append_entries_is_framed_names_its_condition_and_gives_way_to_the_retry() 
 
 #[test]
 fn in_figure_8_the_lost_entry_keeps_its_value_a_crash_keeps_a_commit_visible_and_the_overwrite_is_told() {
-    let tab = open_step("figure-8", 5);
+    let tab = open_step("figure-8", 6);
     let round = "Next requests and replies";
     for label in ["Restart S5, crash S1", "Time out S5", round, round, round] {
         use_control(&tab, label);

@@ -7,6 +7,7 @@ use crate::state::run_store::{RoundDraft, RoundKind};
 use crate::state::setup::url_query;
 use serde_json::json;
 use wavetank_raft::Index;
+use wavetank_sim::timeline::Caption;
 use wavetank_sim::timeline::RunDocument;
 
 const STORY: &str =
@@ -223,10 +224,15 @@ fn a_value_with_a_full_stop_stays_in_its_headline() {
 fn a_caption_of_an_earlier_release_is_split_after_its_first_sentence() {
     let tab = open_script("elect S1");
     let text = "S1 wins. It leads term 1. Nobody objects.";
-    reopen(&tab, |document| document.branches[0].captions[0].text = text.into());
+    let stored = serde_json::json!({ "until": 1, "text": text });
+    reopen(&tab, |document| {
+        let caption = &mut document.branches[0].captions[0];
+        *caption = Caption { until: caption.until, ..serde_json::from_value(stored.clone()).unwrap() };
+    });
     assert_eq!(read(&tab, ".caption-text"), "S1 wins.");
     assert_eq!(read(&tab, ".caption-allowed"), "It leads term 1. Nobody objects.");
-    assert_eq!(tab.run().document().branches[0].captions[0].text, text);
+    let saved = serde_json::to_value(&tab.run().document().branches[0].captions[0]).unwrap();
+    assert_eq!(saved["text"], "S1 wins.\nIt leads term 1. Nobody objects.");
 }
 
 /// Opens the script's run from its file, without the script.

@@ -7,7 +7,6 @@ use wavetank_base::i18n::say;
 use wavetank_raft::ServerId;
 use wavetank_sim::kv::Op;
 use wavetank_sim::sim::World;
-use wavetank_sim::sim::sites::SiteLayout;
 
 #[derive(PartialEq)]
 pub struct RequestFieldView {
@@ -31,7 +30,7 @@ fn list_hosts(run_store: &RunStore) -> Vec<ServerId> {
 /// Sorts servers from left to right, as the picture has their sides.
 fn order_as_drawn(world: &World, hosts: Vec<ServerId>) -> Vec<ServerId> {
     let mut sides = sides::list_sides(world);
-    if !hosts.is_empty() && SiteLayout::from_world(world).is_none() {
+    if !hosts.is_empty() && world.sites().is_none() {
         sides = order_from_left(world.servers().len() as u8, sides);
     }
     wavetank_base::collections::by_key(hosts, |id| sides.iter().position(|side| side.contains(*id)))

@@ -66,7 +66,7 @@ pub fn read_cluster(
             clients.retain(|client| !client.id.is_local() && client.status.is_some());
         }
         let ids: Vec<ClientId> = clients.iter().map(|client| client.id).collect();
-        let sites = SiteLayout::from_world(world);
+        let sites = world.sites().cloned();
         let mut geometry = ClusterGeometry::new(world.servers().len() as u8, layout);
         if let Some(sites) = &sites {
             geometry = geometry.with_sites(layout.size, sites.groups(), ids.len());
@@ -153,7 +153,7 @@ pub fn heal_wall(run_store: &RunStore, positions: &ClusterPositions, wall: Bezie
 
 /// Returns the sites at the moment that is drawn.
 pub fn read_site_layout(run_store: &RunStore) -> Option<SiteLayout> {
-    run_store.with_shown(|run| SiteLayout::from_world(run.world()))
+    run_store.with_shown(|run| run.world().sites().cloned())
 }
 
 /// Returns the messages that do not move: all while the run is paused or in manual mode, or else the held

@@ -42,7 +42,7 @@ impl RunStore {
     /// The sites that the links form now, if they form any.
     #[must_use]
     pub fn sites(&self) -> Option<SiteLayout> {
-        self.with_run(|run| SiteLayout::from_world(run.world()))
+        self.with_run(|run| run.world().sites().cloned())
     }
 
     /// The present sites of the servers with which the run began.

@@ -12,8 +12,7 @@ const SAME_SITE_US: u64 = 1000;
 impl SiteLayout {
     /// Finds two or three sites with one latency within them, and a fixed latency between each two. `None`
     /// for one site, and for links that fit no grouping.
-    #[must_use]
-    pub fn from_world(world: &World) -> Option<SiteLayout> {
+    pub(in crate::sim) fn detect(world: &World) -> Option<SiteLayout> {
         let default = world.network().default.latency;
         let latencies = || list_links(world).map(|(from, to)| read_latency(world, from, to));
 

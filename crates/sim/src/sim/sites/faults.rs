@@ -1,7 +1,7 @@
 //! Crashes, restarts and cuts off a whole site, by ordinary actions.
 
 use super::detection::list_links;
-use super::layout::{SiteLayout, site_letter};
+use super::layout::site_letter;
 use crate::i18n::{LocalizedText, say};
 use crate::raft::ServerSet;
 use crate::sim::action::Action;
@@ -25,7 +25,7 @@ impl SiteOperation {
     /// # Errors
     /// A clause without a full stop, if there is no such site or nothing would change.
     pub fn list_actions(self, world: &World, site: usize) -> Result<Vec<Action>, LocalizedText> {
-        let servers = SiteLayout::from_world(world).and_then(|layout| layout.groups.get(site).copied());
+        let servers = world.sites().and_then(|layout| layout.groups.get(site).copied());
         let site = site_letter(site).to_string();
         let Some(servers) = servers else { return Err(say!("sites-no-site", site)) };
 

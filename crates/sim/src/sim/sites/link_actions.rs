@@ -30,7 +30,7 @@ impl SiteLayout {
                 .act(action, &mut DynEventSink::of(&mut Unobserved, &mut Vec::new()))
                 .map_err(|why| why.said())?;
         }
-        if self.groups.len() > 1 && SiteLayout::from_world(&changed).as_ref() != Some(self) {
+        if self.groups.len() > 1 && changed.sites() != Some(self) {
             return Err(say!("sites-too-close"));
         }
         Ok(actions)
@@ -79,7 +79,7 @@ fn follow<T: Copy + PartialEq>(own: T, old: T, new: T) -> T {
 
 /// Puts the next server into the site of the one that it replaces, or else into the smallest site.
 fn place_new_server(world: &World, replaced: Option<ServerId>) -> Option<Vec<Action>> {
-    let mut layout = SiteLayout::from_world(world)?;
+    let mut layout = world.sites().cloned()?;
     let new = ServerId::new(world.servers().len() as u8 + 1)?;
     let retired: ServerSet = world.servers().iter().filter(|it| it.retired).map(|it| it.node.id()).collect();
     let site = match replaced {

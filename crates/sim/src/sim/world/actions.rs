@@ -18,6 +18,7 @@ use crate::sim::options::SimOptions;
 use crate::sim::packet_content::DropReason;
 use crate::sim::range_checks::{check_range, check_span};
 use crate::sim::server::{RunningTimer, Server};
+use crate::sim::sites::SiteLayout;
 use crate::sim::workload::Workload;
 
 impl World {
@@ -228,6 +229,13 @@ impl World {
 
         if checked.is_ok() {
             self.carry_out_action(action, &mut draft, observer);
+            if let Action::SetLink { .. }
+            | Action::SetOptions { .. }
+            | Action::Boot { .. }
+            | Action::Wipe { .. } = action
+            {
+                self.sites = SiteLayout::detect(self);
+            }
             (0..self.servers.len()).for_each(|slot| self.reschedule(slot));
             self.event_queue.put_clients(&self.clients);
         }

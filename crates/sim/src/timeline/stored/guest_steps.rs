@@ -1,135 +1,47 @@
-//! Records the steps of guests (servers that run somebody else's code), so that a run can be replayed without
-//! that code.
-//!
-//! [`StartState`] is released and cannot gain a variant, so the steps are stored in the text of [`StartState::State`]:
+//! Reads and writes the start of a run with guests. It is one text:
 //!
 //! - a line `guests`, with their count, their ids, then a 1 if they are black boxes, and a 2 if they may append
 //!   commands late;
 //! - a line with the cluster in shorthand;
 //! - a line of numbers for each step, which keeps the page's parser small.
 
-use super::recorded_run_inputs::StartState;
-use crate::i18n::say;
 use crate::raft::{
     AppendOutcome, Configuration, DiskWrite, Effect, Entries, Entry, HardState, HeartbeatRound, Index,
     LogSuffix, Message, MessageBody, Payload, RoleName, ServerId, ServerSet, Snapshot, SnapshotOutcome,
     SnapshotWrite, Term, Timer, TimerRange, WriteToken,
 };
-use crate::sim::guest_server_interface::{GuestDriver, GuestStepInput, GuestStepResult};
+use crate::sim::EventId;
+use crate::sim::guest_server_interface::GuestStepResult;
 use crate::sim::guest_values;
-use crate::sim::{EventId, Setup, World, notation};
+use crate::timeline::guest_steps::{GuestStart, RecordedGuestStep, RecordedGuestSteps};
 use std::fmt::Write as _;
 use std::sync::Arc;
 
-const HEADER: &str = "guests ";
+pub(super) const HEADER: &str = "guests ";
 const BLACK_BOX_FLAG: u64 = 1;
 const LATE_APPENDS_FLAG: u64 = 2;
 /// The bound on parsed numbers, which keeps their sums from overflowing.
 const NUMBER_MAX: u64 = 1 << 40;
 const ROLES: [RoleName; 4] =
     [RoleName::Follower, RoleName::Candidate, RoleName::Leader, RoleName::PreCandidate];
+const TIMERS: [Timer; 3] = [Timer::Election, Timer::Heartbeat, Timer::Custom];
+/// The number of the first of [`TIMERS`].
+const FIRST_TIMER: u64 = 3;
 const OUTCOMES: [AppendOutcome; 3] =
     [AppendOutcome::Success, AppendOutcome::Stale, AppendOutcome::Mismatch { hint: None }];
 
-/// The steps of the guests, in the order of their events.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct RecordedGuestSteps(pub Vec<RecordedGuestStep>);
-
-/// One step of a guest.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RecordedGuestStep {
-    /// The step's event.
-    pub event: EventId,
-    /// The step's time, in microseconds.
-    pub at_us: u64,
-    /// The guest that took the step.
-    pub server: ServerId,
-    /// The guest's new state and effects.
-    pub report: GuestStepResult,
-}
-
-impl GuestDriver for RecordedGuestSteps {
-    fn step(&self, call: &GuestStepInput) -> Option<GuestStepResult> {
-        let answer = self.0.get(self.0.partition_point(|answer| answer.event < call.id))?;
-        let fits = (answer.event, answer.at_us, answer.server) == (call.id, call.world.now_us(), call.server);
-        fits.then(|| answer.report.clone())
-    }
-}
-
-/// The contents of a [`StartState`], with the two uses of its text told apart.
-pub(super) enum StartStateKind<'a> {
-    NewCluster,
-    /// A cluster state in shorthand.
-    Shorthand(&'a str),
-    /// A cluster state and the steps of its guests, in this module's format.
-    WithGuests(&'a str),
-}
-
-impl StartState {
-    pub(super) fn kind(&self) -> StartStateKind<'_> {
-        match self {
-            StartState::Empty => StartStateKind::NewCluster,
-            StartState::State(text) if text.starts_with(HEADER) => StartStateKind::WithGuests(text),
-            StartState::State(text) => StartStateKind::Shorthand(text),
-        }
-    }
-
-    /// Whether the run has guests, whose recorded steps this holds.
-    #[must_use]
-    pub fn has_guests(&self) -> bool {
-        matches!(self.kind(), StartStateKind::WithGuests(_))
-    }
-
-    /// Returns the initial cluster state in shorthand, without any guests' steps. `None` for a new cluster.
-    #[must_use]
-    pub fn shorthand(&self) -> Option<&str> {
-        match self.kind() {
-            StartStateKind::WithGuests(text) => text.lines().nth(1),
-            StartStateKind::Shorthand(text) => Some(text),
-            StartStateKind::NewCluster => None,
-        }
-    }
-}
-
-/// Builds the initial world from a text with guests' steps.
+/// Reads what follows [`HEADER`]. An error holds the number of the damaged line.
 #[inline(never)]
-pub(super) fn initial_world(setup: &Setup, text: &str) -> Result<World, String> {
-    let damaged = |line: usize| String::from(say!("error-recording-answers", line));
+pub(super) fn read(text: &str) -> Result<GuestStart, usize> {
     let mut lines = text.lines();
     let mut reader = GuestStepReader { numbers: Vec::new(), commands: Vec::new() };
-    let header = lines.next().and_then(|line| line.strip_prefix(HEADER));
-    let header = header.and_then(|line| reader.line(line, GuestStepReader::header));
-    let (guest_ids, flags) = header.ok_or_else(|| damaged(1))?;
+    let header = reader.line(lines.next().unwrap_or_default(), GuestStepReader::header);
+    let (guest_ids, [is_black_box, allows_late_appends]) = header.ok_or(1_usize)?;
+    let shorthand = lines.next().unwrap_or_default().into();
 
-    let mut world = World::in_state(setup, &notation::parse(lines.next().unwrap_or_default())?)?;
-    if !guest_ids.iter().all(|id| world.server(id).is_some_and(|server| !server.up)) {
-        return Err(damaged(2));
-    }
-
-    world.attach_guests(guest_ids, Arc::new(parse_steps(text).map_err(damaged)?));
-    if flags.contains(&BLACK_BOX_FLAG) {
-        world.mark_black_box();
-    }
-    if flags.contains(&LATE_APPENDS_FLAG) {
-        world.allow_late_appends();
-    }
-    Ok(world)
-}
-
-/// Parses the guests' steps in `start`. `None` if it has no guests or is damaged.
-pub(super) fn from_start_state(start: &StartState) -> Option<RecordedGuestSteps> {
-    match start.kind() {
-        StartStateKind::WithGuests(text) => parse_steps(text).ok(),
-        _ => None,
-    }
-}
-
-/// Parses the guests' steps. An error holds the number of the damaged line.
-#[inline(never)]
-fn parse_steps(text: &str) -> Result<RecordedGuestSteps, usize> {
-    let mut reader = GuestStepReader { numbers: Vec::new(), commands: Vec::new() };
-    let answer = |(number, line)| reader.line(line, GuestStepReader::answer).ok_or(number);
-    (1..).zip(text.lines()).skip(2).map(answer).collect::<Result<_, _>>().map(RecordedGuestSteps)
+    let step = |(number, line)| reader.line(line, GuestStepReader::answer).ok_or(number);
+    let steps = RecordedGuestSteps((3..).zip(lines).map(step).collect::<Result<_, usize>>()?).into();
+    Ok(GuestStart { shorthand, guest_ids, is_black_box, allows_late_appends, steps })
 }
 
 struct GuestStepReader {
@@ -166,10 +78,14 @@ impl GuestStepReader {
         Some(servers)
     }
 
-    fn header(&mut self) -> Option<(ServerSet, Vec<u64>)> {
+    fn header(&mut self) -> Option<(ServerSet, [bool; 2])> {
         let servers = self.servers()?;
-        let read = |flag| self.numbers.pop_if(|next| *next == flag);
-        Some((servers, [BLACK_BOX_FLAG, LATE_APPENDS_FLAG].into_iter().filter_map(read).collect()))
+        let read = |flag| self.numbers.pop_if(|next| *next == flag).is_some();
+        Some((servers, [BLACK_BOX_FLAG, LATE_APPENDS_FLAG].map(read)))
+    }
+
+    fn timer(&mut self) -> Option<Timer> {
+        TIMERS.get(usize::try_from(self.number()?.checked_sub(FIRST_TIMER)?).ok()?).copied()
     }
 
     fn hard(&mut self) -> Option<HardState> {
@@ -258,10 +174,10 @@ impl GuestStepReader {
             1 => self.disk_write(None)?,
             2 => Effect::Apply(Index(self.number()?)),
             3 => {
-                let timer = self.one_of(&Timer::ALL)?;
+                let timer = self.timer()?;
                 Effect::SetTimer(timer, TimerRange { min_us: self.number()?, max_us: self.number()? })
             }
-            4 => Effect::CancelTimer(self.one_of(&Timer::ALL)?),
+            4 => Effect::CancelTimer(self.timer()?),
             5 => Effect::Restore(self.snapshot()?),
             6 => {
                 let snapshot = self.snapshot()?;
@@ -309,50 +225,21 @@ impl GuestStepReader {
     }
 }
 
-impl RecordedGuestSteps {
-    /// Returns the first step before the event `before` that `others` lacks.
-    pub(super) fn first_missing(
-        &self,
-        others: &RecordedGuestSteps,
-        before: EventId,
-    ) -> Option<&RecordedGuestStep> {
-        let mut others = others.0.iter();
-        self.0
-            .iter()
-            .take_while(|answer| answer.event < before)
-            .find(|answer| !others.any(|it| it == *answer))
-    }
+pub(super) fn write(start: &GuestStart) -> String {
+    let mut writer = GuestStepWriter { text: HEADER.into(), commands: Vec::new() };
+    writer.servers(start.guest_ids);
+    writer.numbers(start.is_black_box.then_some(BLACK_BOX_FLAG));
+    writer.numbers(start.allows_late_appends.then_some(LATE_APPENDS_FLAG));
+    writer.end_line();
 
-    /// Encodes these steps as the start of a run in which the servers in `guest_ids` are guests.
-    #[must_use]
-    pub fn start(&self, guest_ids: ServerSet, shorthand: &str) -> StartState {
-        self.write(guest_ids, &[], shorthand)
-    }
+    writer.text += &start.shorthand;
+    writer.text.push('\n');
 
-    /// Like [`RecordedGuestSteps::start`], for the guests of `world`.
-    #[must_use]
-    pub fn start_in(&self, world: &World, shorthand: &str) -> StartState {
-        let flags =
-            [(BLACK_BOX_FLAG, world.is_black_box()), (LATE_APPENDS_FLAG, world.allows_late_appends())];
-        let flags: Vec<u64> = flags.into_iter().filter(|(_, is_set)| *is_set).map(|(flag, _)| flag).collect();
-        self.write(world.guest_ids(), &flags, shorthand)
-    }
-
-    fn write(&self, guest_ids: ServerSet, flags: &[u64], shorthand: &str) -> StartState {
-        let mut writer = GuestStepWriter { text: HEADER.into(), commands: Vec::new() };
-        writer.servers(guest_ids);
-        writer.numbers(flags.iter().copied());
+    for answer in &start.steps.0 {
+        writer.answer(answer);
         writer.end_line();
-
-        writer.text += shorthand;
-        writer.text.push('\n');
-
-        for answer in &self.0 {
-            writer.answer(answer);
-            writer.end_line();
-        }
-        StartState::State(writer.text)
     }
+    writer.text
 }
 
 struct GuestStepWriter {
@@ -462,9 +349,9 @@ impl GuestStepWriter {
             Effect::Apply(index) => self.numbers([2, index.0]),
             Effect::Restore(snapshot) => self.numbers([5, snapshot.index.0, snapshot.term.0]),
             Effect::SetTimer(timer, range) => {
-                self.numbers([3, timer.place() as u64, range.min_us, range.max_us])
+                self.numbers([3, FIRST_TIMER + position_of(&TIMERS, timer), range.min_us, range.max_us])
             }
-            Effect::CancelTimer(timer) => self.numbers([4, timer.place() as u64]),
+            Effect::CancelTimer(timer) => self.numbers([4, FIRST_TIMER + position_of(&TIMERS, timer)]),
             _ => {}
         }
     }

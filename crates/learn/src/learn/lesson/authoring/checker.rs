@@ -72,7 +72,7 @@ pub fn list_key_flaws(lesson: &Lesson) -> Vec<LessonError> {
 }
 
 fn list_warnings(lesson: &Lesson) -> Vec<LessonError> {
-    if lesson.is_strict() { Vec::new() } else { list_findings(lesson) }
+    if lesson.is_strict { Vec::new() } else { list_findings(lesson) }
 }
 
 /// Returns what would mislead a student or the author. It is no error in any format, since releases accepted it.

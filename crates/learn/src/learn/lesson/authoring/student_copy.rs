@@ -110,7 +110,7 @@ fn check_step_without_solutions(lesson: &Lesson, copy: &Lesson, at: usize) -> Op
     let step = &lesson.steps[at];
     let is_about_run = step.question.as_ref().is_some_and(|question| {
         question.then.is_some()
-            || lesson.is_strict() && !question.marked_conditions.is_empty()
+            || lesson.is_strict && !question.marked_conditions.is_empty()
             || question
                 .choices
                 .iter()

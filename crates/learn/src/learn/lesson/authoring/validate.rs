@@ -37,7 +37,7 @@ pub(crate) fn validate_runs(lesson: &Lesson) -> Vec<LessonError> {
         }
     }
 
-    if lesson.is_strict() {
+    if lesson.is_strict {
         errors.extend(list_findings(lesson));
     }
     errors

@@ -39,7 +39,7 @@ impl LessonParser<'_> {
             }
         }
 
-        let is_of_format_2 = self.format().has_presentation() && ["play", "measure"].contains(&name.as_str());
+        let is_of_format_2 = self.format.has_presentation() && ["play", "measure"].contains(&name.as_str());
         if !is_of_format_2 && !majorities::is_block(&name, &lines) && is_code_sample(&name, &lines) {
             if let Some(meant) = meant {
                 self.add_finding(begin, say!("lesson-block-as-code", meant));
@@ -72,7 +72,7 @@ impl LessonParser<'_> {
             let command = match line.split_once('#') {
                 // An experiment has the same comments in every format.
                 Some((parameter, _)) if name == "measure" => parameter.trim_end(),
-                _ => self.format().strip_comment(line),
+                _ => self.format.strip_comment(line),
             };
             if command.is_empty() {
                 self.roles[number - 1] = LineRole::Secret;
@@ -81,7 +81,7 @@ impl LessonParser<'_> {
             if command != line {
                 self.roles[number - 1] = LineRole::Redacted(command.into());
             }
-            commands.push((number, self.format().normalise_command(command.trim())));
+            commands.push((number, self.format.normalise_command(command.trim())));
         }
         commands
     }
@@ -90,7 +90,7 @@ impl LessonParser<'_> {
         if lines.is_empty() && !["start", "wrong"].contains(&name) {
             self.add_finding(begin, say!("lesson-empty-block"));
         }
-        if self.format().has_presentation() && self.take_slider_position(name, begin, &lines, step) {
+        if self.format.has_presentation() && self.take_slider_position(name, begin, &lines, step) {
             return;
         }
 
@@ -99,7 +99,7 @@ impl LessonParser<'_> {
             ("start", _) => step.opening = Some(self.parse_start_block(begin, lines)),
             ("then", Some(question)) => question.then = Some(self.script(begin, &lines)),
             ("then", None) => self.report(begin, say!("lesson-event-without-question")),
-            ("play", _) if self.format().has_presentation() => {
+            ("play", _) if self.format.has_presentation() => {
                 step.plays = true;
                 step.solutions.push(self.script(begin, &lines));
             }
@@ -118,11 +118,11 @@ impl LessonParser<'_> {
         for (line, text) in lines {
             let written = self.written[line - 1].trim();
             // Only the whole line shows whether its comment has taken the place of a value.
-            let whole = if self.format().strip_comment(written) == written { text } else { written };
-            match LessonCommand::parse(*line, whole, self.format()) {
+            let whole = if self.format.strip_comment(written) == written { text } else { written };
+            match self.format.read_command(whole).and_then(|it| LessonCommand::new(*line, text, it)) {
                 Ok(one) => {
                     self.compare_with_script(*line, text, written);
-                    moves.push(LessonCommand { text: (*text).into(), ..one });
+                    moves.push(one);
                 }
                 Err(what) => self.report(*line, what),
             }
@@ -132,7 +132,7 @@ impl LessonParser<'_> {
 
     /// Warns if an earlier format makes a line write something else than it would in a script.
     pub(super) fn compare_with_script(&mut self, line: usize, command: &str, written: &str) {
-        if let Ok(command) = self.format().read_command(command)
+        if let Ok(command) = self.format.read_command(command)
             && let Some(Op::Put { key, value }) = command.op()
             && LessonFormat::Three.read_command(written).as_ref() != Ok(&command)
         {
@@ -149,10 +149,10 @@ impl LessonParser<'_> {
         let mut has_begun = false;
         for (line, text) in lines {
             let setting = uncapitalise_command(text);
-            let is_command = has_begun && self.format().keeps_command_order() && !is_about_cluster(&setting);
+            let is_command = has_begun && self.format.keeps_command_order() && !is_about_cluster(&setting);
             let Some(result) = (!is_command).then(|| set_up(&mut block, &setting)).flatten() else {
                 // Stopping time changes nothing that a setting could come too late for.
-                has_begun |= self.format().read_command(text) != Ok(Command::Manual(true));
+                has_begun |= self.format.read_command(text) != Ok(Command::Manual(true));
                 commands.push((line, text));
                 continue;
             };

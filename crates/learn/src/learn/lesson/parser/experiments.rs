@@ -14,7 +14,7 @@ pub(super) fn split_condition(text: &str) -> Option<(&str, &str)> {
 impl LessonParser<'_> {
     /// Keeps the condition of an answer, and returns the rest of it. Format 1 has no experiments.
     pub(super) fn take_measured_answer<'t>(&mut self, text: &'t str, is_marked: bool) -> Option<&'t str> {
-        let (words, condition) = split_condition(text).filter(|_| self.format().has_presentation())?;
+        let (words, condition) = split_condition(text).filter(|_| self.format.has_presentation())?;
         self.measured.answers.push((self.line, condition.trim().into()));
         if !is_marked {
             self.measured.unmarked.push(self.line);
@@ -87,6 +87,7 @@ impl LessonParser<'_> {
         }
         // An experiment's goals stay ticked once reached.
         step.goals.iter_mut().for_each(|goal| goal.is_kept = true);
-        self.scene.measure = Some(ExperimentLessonStep { format: self.format(), ..own });
+        self.scene.measure =
+            Some(ExperimentLessonStep { has_current_defaults: self.format.has_current_defaults(), ..own });
     }
 }

@@ -16,7 +16,7 @@ pub(super) fn is_block(name: &str, lines: &[(usize, &str)]) -> bool {
 
 impl LessonParser<'_> {
     pub(super) fn parse_majorities(&mut self, begin: usize, lines: Vec<(usize, &str)>) {
-        if !self.format().has_presentation() {
+        if !self.format.has_presentation() {
             return self.report(begin, say!("lesson-needs-format", word = "majorities"));
         }
 

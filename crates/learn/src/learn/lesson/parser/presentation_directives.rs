@@ -18,7 +18,7 @@ impl LessonParser<'_> {
     pub(super) fn head_of_format_2(&mut self, name: &str, value: &str) {
         let lesson = &mut self.lesson;
         match (name, value.to_lowercase().as_str()) {
-            ("format", number) if LessonFormat::parse(number) == Some(lesson.format) => {}
+            ("format", number) if LessonFormat::parse(number) == Some(self.format) => {}
             ("format", _) => self.report(self.line, say!("lesson-other-format", found = value)),
             ("layout", "tour") => lesson.is_tour = true,
             ("layout", _) => self.report(self.line, say!("lesson-move-usage", usage = "layout: tour")),
@@ -42,7 +42,7 @@ impl LessonParser<'_> {
                 let usage = || say!("lesson-move-usage", usage = "focus: S1, S3");
                 self.scene.focus = self.ok_or_report(servers.ok_or_else(usage));
             }
-            "inserted" if !self.format().has_inserted_steps() => {
+            "inserted" if !self.format.has_inserted_steps() => {
                 self.report(self.line, say!("lesson-no-inserted"))
             }
             "inserted" => {
@@ -60,7 +60,7 @@ impl LessonParser<'_> {
                 }
             }),
             _ => {
-                let control = LessonButtonOrSlider::parse(rest, word == "slider", self.format());
+                let control = LessonButtonOrSlider::parse(rest, word == "slider", self.format);
                 let control = self.ok_or_report(control);
                 for command in control.iter().flat_map(|it| it.fill_commands(it.first_value())) {
                     self.compare_with_script(self.line, &command, &command);

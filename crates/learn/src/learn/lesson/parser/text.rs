@@ -87,7 +87,7 @@ impl LessonParser<'_> {
 
         let is_item = |line: &str| list_item_text(line).or(numbered_item(line)).is_some();
         let is_nested = is_item(line) && self.pending_text.last().is_some_and(|(_, above)| is_item(above));
-        let line = if self.format().has_markdown_layout() || is_nested { line } else { line.trim_start() };
+        let line = if self.format.has_markdown_layout() || is_nested { line } else { line.trim_start() };
         // Word processors have bullets of their own.
         let line = match line.trim_start().starts_with(['•', '–', '—']) && is_item(line) {
             true => line.replacen(['•', '–', '—'], "-", 1),
@@ -108,7 +108,7 @@ impl LessonParser<'_> {
         let is_below_answers =
             self.seen.iter().any(|(word, _)| ["-", "number", "because"].contains(&word.as_str()));
         let is_wrapped = self.follows(line, &SENTENCES) || self.follows(line, &["-", ">"]);
-        if is_plain && is_wrapped && !self.format().has_markdown_layout() {
+        if is_plain && is_wrapped && !self.format.has_markdown_layout() {
             self.add_finding(line, say!("lesson-wrapped-line"));
         } else if is_below_answers && self.pending_text.is_empty() {
             self.add_finding(line, say!("lesson-text-below-answers"));
@@ -133,7 +133,7 @@ impl LessonParser<'_> {
     pub(super) fn read_sentence(&mut self, first: &str, wrapping: Wrapping) -> String {
         let begin = self.line;
         let mut text = first.trim().to_owned();
-        while self.format().has_markdown_layout()
+        while self.format.has_markdown_layout()
             && self.peek().and_then(|it| wrapping.continuation(it)).is_some()
         {
             let line = self.next().and_then(|it| wrapping.continuation(it)).unwrap_or_default();

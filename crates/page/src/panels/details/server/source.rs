@@ -95,6 +95,7 @@ fn timer_lines(run: &Run, server: &Server) -> Vec<LabelledValue> {
         (Timer::Quorum, say!("panel-line-quorum-timer")),
         (Timer::Transfer, say!("panel-line-transfer-timer")),
         (Timer::CatchUp, say!("panel-line-catch-up-timer")),
+        (Timer::Custom, say!("panel-line-custom-timer")),
     ];
     let running = |(timer, name)| {
         let running = server.timer(timer)?;

@@ -19,8 +19,10 @@ use wavetank_learn::learn::custom_lesson_ids::{OWN, version_of};
 use wavetank_learn::learn::edits::{DECISIONS_FILE, Decisions};
 use wavetank_learn::learn::lesson::{
     FewestMoves, GeneratedQuizQuestion, LessonError, ShownLesson, experiment, parse, question, sorting,
+    unversioned,
 };
 use wavetank_learn::learn::progress::CourseProgress;
+use wavetank_learn::learn::released_lessons::list_versions;
 use wavetank_sim::timeline::link;
 
 /// The prefix of an experiment's name. The file name of its recording follows, or the alias of that.
@@ -135,15 +137,22 @@ pub async fn load_text(page: &PageHandle, name: &str) -> Result<String, String> 
         let translated = rows.iter().find(|row| row.lesson == name).and_then(|row| row.file.as_deref());
         return fetch::text(&fetch::escape_path(translated.unwrap_or(name))).await;
     }
-    if !name.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
+    if !name.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-@".contains(&byte)) {
         return Err(say!("learn-no-lesson").into());
     }
-    course_index::fetch_lesson_file(&format!("{name}.md")).await
+    // Only an archived version has its version in the name of its file.
+    let lesson = unversioned(name);
+    let file = if list_versions(lesson).last() == Some(name) { lesson } else { name };
+    course_index::fetch_lesson_file(&format!("{file}.md")).await
 }
 
 async fn read(page: &PageHandle, name: &str) -> Result<LoadedLesson, String> {
     let first = |errors: Vec<LessonError>| errors.first().map(LessonError::to_string).unwrap_or_default();
-    let text = load_text(page, name).await?;
+    // A learner stays in the version of a built-in lesson that has their work.
+    let worked_in = course_index::find_latest_work(lesson_progress_store::get(page).read().record(), name)
+        .map(|one| one.lesson.clone());
+    let worked_in = worked_in.filter(|_| !lesson_progress_store::is_presented(page));
+    let text = load_text(page, worked_in.as_deref().unwrap_or(name)).await?;
     let lesson = parse(&text).map_err(|errors| say!("learn-unreadable", why = first(errors)))?;
 
     if name.starts_with(OWN) {
@@ -157,17 +166,20 @@ async fn read(page: &PageHandle, name: &str) -> Result<LoadedLesson, String> {
 
     // Without the index, the lesson only lacks its number.
     let rows = course_index::rows(page).await.unwrap_or_default();
-    let (versioned, place) = (Some(lesson.progress_name(name)), Some(course_index::position_of(&rows, name)));
+    let name = if is_address(name) { name } else { unversioned(name) };
+    let versioned = lesson.progress_name(name);
+    let mut place = course_index::position_of(&rows, name);
+    place.newer_version = list_versions(name).last().filter(|today| *today != versioned);
     let row = rows.iter().find(|row| row.lesson == name);
     let is_returned = row.is_some_and(|row| row.returned) && !lesson.is_assignment;
     let shown = if is_address(name) { Some(Rc::new(read_shown(&text, row).await?)) } else { None };
     let decisions = Decisions::parse(DECISIONS_FILE, row.map_or("", |row| &row.decisions))?;
     Ok(LoadedLesson {
-        versioned_name: versioned,
+        versioned_name: Some(versioned),
         shown,
         decisions: Rc::new(decisions),
         is_returned,
-        course_position: place,
+        course_position: Some(place),
         ..lesson.into()
     })
 }

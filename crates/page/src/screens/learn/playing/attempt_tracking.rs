@@ -13,7 +13,7 @@ use crate::state::store::namespaced_storage::NamespacedStorage;
 use crate::widgets::notices::report_error;
 use std::rc::Rc;
 use std::sync::Arc;
-use wavetank_learn::learn::progress::SubmittedSolution;
+use wavetank_learn::learn::progress::{Solution, SubmittedSolution};
 use wavetank_sim::timeline::Recording;
 
 /// The most steps of the run that are examined in one frame.
@@ -239,7 +239,11 @@ fn update(
             store(
                 run_store,
                 open,
-                SubmittedSolution { step: open.progress.step, goals: new, from, run: Arc::new(run) },
+                SubmittedSolution {
+                    step: open.progress.step,
+                    goals: new,
+                    solution: Solution::Run { from, run: Arc::new(run) },
+                },
             );
         }
         offer_tools(run_store, open);

@@ -15,6 +15,7 @@ use wavetank_base::i18n::say;
 use wavetank_guest::CourseStage;
 use wavetank_learn::learn::lesson::unversioned;
 use wavetank_learn::learn::progress::{CourseProgress, LessonProgress};
+use wavetank_learn::learn::released_lessons::list_versions;
 use yew::prelude::*;
 
 /// The quizzes on the topics of the Raft user study. In a teacher's course they are optional, and not numbered.
@@ -268,6 +269,7 @@ pub fn position_of(rows: &[CourseIndexEntry], name: &str) -> CoursePosition {
         is_challenge: rows[at].challenge,
         number: rows[at].is_numbered().then(|| (count(&rows[..=at]), count(rows))),
         successor: rows[at].successor.clone(),
+        newer_version: None,
     }
 }
 
@@ -277,6 +279,13 @@ pub fn progress_in_all_versions<'a>(
     name: &'a str,
 ) -> impl DoubleEndedIterator<Item = &'a LessonProgress> {
     record.lessons.iter().filter(move |one| unversioned(&one.lesson) == name)
+}
+
+/// The progress in the version of a built-in lesson that the learner has last worked in.
+pub fn find_latest_work<'a>(record: &'a CourseProgress, name: &'a str) -> Option<&'a LessonProgress> {
+    let has_work = |one: &LessonProgress| one.done || !one.answers.is_empty() || !one.reached.is_empty();
+    progress_in_all_versions(record, name)
+        .rfind(|one| has_work(one) && list_versions(name).any(|it| it == one.lesson))
 }
 
 /// A file of the lessons, in the language of the page, or else in one that has it.

@@ -3,7 +3,6 @@
 use super::open_lesson_state::OpenLessonState;
 use wavetank_base::i18n::LocalizedText;
 use wavetank_explore::measure::{Experiment, ExperimentResults, ResultFocus};
-use wavetank_learn::learn::progress::DecodedSubmittedSolution;
 
 /// Returns the step before the open one, if the open one shows the same experiment and has no goals.
 fn find_continued_step(open: &OpenLessonState) -> Option<usize> {
@@ -20,10 +19,7 @@ pub fn find_reviewed_step(open: &OpenLessonState) -> Option<usize> {
 /// Returns the position with which the learner has reached a step's goals.
 fn find_solved_position(open: &OpenLessonState, step: usize) -> Option<String> {
     let work = open.progress.works.iter().rfind(|work| work.step == step)?;
-    match work.content(&open.lesson.steps[step]) {
-        DecodedSubmittedSolution::Slider { position, .. } => Some(position.to_string()),
-        _ => None,
-    }
+    open.lesson.steps[step].scene.measure.is_some().then(|| work.solution.slider_position().to_string())
 }
 
 /// Returns the position set by the learner, or by the shown solution, or the one that solved the step before.

@@ -165,8 +165,8 @@ impl LessonProgressStore {
     /// Replaces the latest result at a question, if that has a first answer. `None` leaves the question open.
     pub fn repeat_answer(&mut self, lesson: &str, step: usize, is_right: Option<bool>) {
         if self.results(lesson).iter().any(|result| result.step == step) {
-            let lesson = lesson.to_owned();
-            self.repeated.edit(move |answers| answers.set(&lesson, step, is_right));
+            let key = RepeatedAnswers::key(self.record(), lesson, step);
+            self.repeated.edit(move |answers| answers.set(key.clone(), is_right));
         }
     }
 

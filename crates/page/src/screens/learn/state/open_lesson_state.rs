@@ -88,6 +88,8 @@ pub struct CoursePosition {
     pub number: Option<(usize, usize)>,
     /// For an earlier lesson, the one that took its place.
     pub successor: Option<String>,
+    /// For an archived version of a lesson, the name of today's.
+    pub newer_version: Option<&'static str>,
     pub is_challenge: bool,
 }
 

@@ -1,9 +1,10 @@
 //! How a learner did when a question was asked again. The progress keeps only first answers, which teachers grade.
 
-use super::course_index::progress_in_all_versions;
+use super::course_index::find_latest_work;
 use crate::state::store::persisted_value::Persistable;
 use serde_json::{Map, Value};
 use wavetank_learn::learn::progress::{CourseProgress, RecordedAnswer};
+use wavetank_learn::learn::released_lessons::list_versions;
 
 /// Whether the latest answer was right, by lesson and step. It is `null` while a quiz is being taken again.
 #[derive(Default)]
@@ -33,20 +34,27 @@ pub struct QuestionResult {
 }
 
 impl RepeatedAnswers {
-    pub fn set(&mut self, lesson: &str, step: usize, is_right: Option<bool>) {
-        self.0.insert(format!("{lesson} {step}"), is_right.into());
+    /// Returns the key of a question in the version of a lesson that the learner has worked in. That of the oldest
+    /// version has the name alone.
+    pub fn key(record: &CourseProgress, lesson: &str, step: usize) -> String {
+        let version = find_latest_work(record, lesson).map(|one| one.lesson.as_str());
+        format!("{} {step}", version.filter(|it| list_versions(lesson).next() != Some(it)).unwrap_or(lesson))
+    }
+
+    pub fn set(&mut self, key: String, is_right: Option<bool>) {
+        self.0.insert(key, is_right.into());
     }
 
     /// Returns the results in a built-in lesson, in the order of the first answers.
     pub fn results(&self, record: &CourseProgress, lesson: &str) -> Vec<QuestionResult> {
         let judge = |&(step, first): &(usize, RecordedAnswer)| {
             let was_first_right = first.chosen == first.right;
-            let repeated = self.0.get(&format!("{lesson} {step}"));
+            let repeated = self.0.get(&RepeatedAnswers::key(record, lesson, step));
             let is_right = repeated.map_or(Some(was_first_right), Value::as_bool);
             QuestionResult { step, was_first_right, is_right, is_repeated: repeated.is_some() }
         };
-        // Progress without a version is from Wavetank 0.1, whose lessons had other steps.
-        let progress = progress_in_all_versions(record, lesson).rfind(|one| one.lesson != lesson);
-        progress.map(|one| one.answers.iter().map(judge).collect()).unwrap_or_default()
+        find_latest_work(record, lesson)
+            .map(|one| one.answers.iter().map(judge).collect())
+            .unwrap_or_default()
     }
 }

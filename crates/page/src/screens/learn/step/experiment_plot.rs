@@ -18,7 +18,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_explore::measure::{ExperimentResults, SweepCoverage, TrialRun};
-use wavetank_learn::learn::progress::SubmittedSolution;
+use wavetank_learn::learn::progress::{Solution, SubmittedSolution};
 use yew::prelude::*;
 
 /// Shows the plot, or a time bar and a button back to it while one of its trials plays.
@@ -130,16 +130,14 @@ fn tick_goals(page: &PageHandle, results: &ExperimentResults) {
     };
     let Some(open) = lesson_progress_store::lesson(page).filter(counts) else { return };
 
-    let trial = results.replay(results.curves().len() - 1, 0);
-    let Some((slider, trial)) = results.experiment().slider().zip(trial) else { return };
+    let Some(slider) = results.experiment().slider() else { return };
     let (step, goals) = (open.progress.step, Vec::from_iter(0..open.step().goals.len()));
     lesson_progress_store::update_lesson(page, |open| {
         open.progress.reached.extend(goals.iter().map(|goal| (step, *goal)));
-        open.progress.works.push(SubmittedSolution::from_slider(
+        open.progress.works.push(SubmittedSolution {
             step,
             goals,
-            slider.at.into(),
-            trial.recording,
-        ));
+            solution: Solution::Slider(slider.at.into()),
+        });
     });
 }

@@ -160,7 +160,8 @@ fn draw_header(page: &PageHandle, open: &OpenLessonState) -> Html {
 
 /// Draws an earlier lesson's pointer to its successor. A lecture or an embedding page has chosen its lesson.
 fn draw_successor(page: &PageHandle, open: &OpenLessonState) -> Option<Html> {
-    let name = open.course_position.as_ref()?.successor.clone()?;
+    let position = open.course_position.as_ref()?;
+    let name = position.newer_version.map(String::from).or(position.successor.clone())?;
     let opener = page.clone();
     let onclick = move |_: MouseEvent| opener.open_lesson(&name, 0);
     (page.layout == PageDisplayMode::Workbench).then(|| html! {

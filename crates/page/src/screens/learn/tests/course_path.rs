@@ -13,6 +13,7 @@ use wavetank_guest::CourseStage;
 use wavetank_learn::learn::game::GameProgress;
 use wavetank_learn::learn::lesson::parse;
 use wavetank_learn::learn::progress::{LessonProgress, RecordedAnswer};
+use wavetank_learn::learn::released_lessons::list_versions;
 
 /// Rows without `assignment` are as earlier releases published them.
 const TEACHERS_INDEX: &str = r#"[
@@ -67,7 +68,7 @@ impl Learner {
     }
 
     fn finish(&mut self, lesson: &str, missed: &[usize]) {
-        self.store(&format!("{lesson}@00000000"), true, missed);
+        self.store(list_versions(lesson).last().unwrap_or(lesson), true, missed);
     }
 
     fn store_game(&mut self, text: &'static str) {

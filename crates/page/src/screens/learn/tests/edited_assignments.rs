@@ -3,7 +3,7 @@
 use super::*;
 use crate::screens::learn::state::returned_work::ItemResult;
 use wavetank_grading::GradeReportFormat;
-use wavetank_learn::learn::progress::SubmittedSolution;
+use wavetank_learn::learn::progress::{Solution, SubmittedSolution};
 
 const RIGHT: &str = "- [x] The terms of the last entries\n";
 const WRONG: &str = "- [ ] The length of the logs\n";
@@ -227,10 +227,13 @@ fn the_same_task_repeats_an_edited_experiment_with_the_students_slider() {
                 ```measure\ncommit\nfsync=0\ntrials=5\nvary=latency=5\nslider=latency={1..50}\nat=50\n```\n\
                 goal: It is fast :: measured p99(2) < 50\npoints: 3\n```solution\nat=10\n```\n";
     let tab = StudentTab::in_assignment(&Rc::default(), text, 0);
-    let trial = tab.lesson().lesson.opening(0).unwrap().recording();
     lesson_progress_store::update_lesson(&tab.0, |open| {
         open.progress.reached.push((0, 0));
-        open.progress.works.push(SubmittedSolution::from_slider(0, vec![0], 10, trial));
+        open.progress.works.push(SubmittedSolution {
+            step: 0,
+            goals: vec![0],
+            solution: Solution::Slider(10),
+        });
     });
     let edited = text.replace("trials=5", "trials=6");
     assert_eq!(export(&tab.grade(&edited)), None);

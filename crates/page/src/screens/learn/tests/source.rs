@@ -6,7 +6,7 @@ use crate::screens::learn::playing::attempt_tracking;
 use crate::screens::learn::source;
 use crate::screens::learn::state::lesson_progress_store;
 use wavetank_learn::learn::lesson::{LessonButtonOrSlider, LessonScript, parse};
-use wavetank_learn::learn::progress::SubmittedSolution;
+use wavetank_learn::learn::progress::{Solution, SubmittedSolution};
 use wavetank_sim::kv::Op;
 use wavetank_sim::sim::{Action, ClientId};
 use wavetank_sim::timeline::Run;
@@ -35,8 +35,7 @@ impl StudentTab {
             open.progress.works.push(SubmittedSolution {
                 step,
                 goals: vec![0],
-                from,
-                run: run.recording().into(),
+                solution: Solution::Run { from, run: run.recording().into() },
             });
         });
     }

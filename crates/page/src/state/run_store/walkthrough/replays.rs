@@ -31,7 +31,7 @@ impl RunStore {
 
             let scene = EventDescriptionContext::of(timeline.run());
             let mark = |event: &&Arc<Event>| {
-                CaptionText::of_message(&sentence(event, scene).text).store(event.id.0 + 1)
+                CaptionText::of_message(&sentence(event, scene).text).until(event.id.0 + 1)
             };
             let from = steps.first().map_or(last, |event| event.id.0);
             (timeline.recording().clone(), (steps.iter().map(mark).collect(), from))
@@ -78,7 +78,7 @@ impl RunStore {
                 self.open_as_walkthrough(
                     recording,
                     title,
-                    vec![CaptionText::of_message(&text).store(until)],
+                    vec![CaptionText::of_message(&text).until(until)],
                     0,
                 )?;
                 self.show_step(1);

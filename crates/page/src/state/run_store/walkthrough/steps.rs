@@ -59,7 +59,7 @@ pub(super) fn list_captions(timeline: &Timeline, branches: &[BranchId]) -> Vec<S
     let own = |(n, branch): (usize, &Branch)| {
         let fork = branch.origin().filter(|_| n > 0).map_or(0, |(_, fork)| fork);
         let captions = branch.captions().iter().filter(|caption| caption.until > fork);
-        Vec::from_iter(captions.map(|it| Step::authored(branch.id(), it.until, CaptionText::load(it))))
+        Vec::from_iter(captions.map(|it| Step::authored(branch.id(), it.until, CaptionText::of_caption(it))))
     };
     branches.iter().filter_map(|id| timeline.find_branch(*id)).enumerate().flat_map(own).collect()
 }
