@@ -18,3 +18,4 @@ pub mod file_type;
 pub mod i18n;
 pub mod json;
 pub mod spelling;
+mod stored_as;

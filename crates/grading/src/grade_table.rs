@@ -3,22 +3,16 @@
 use super::lesson_grades::{ClassGrades, GradedFile};
 use crate::i18n::{LocalizedText, say};
 use crate::learn::edits::ItemChange;
-use crate::learn::grade::{AssignmentGrader, QuizQuestionStatistics, StudentGrade, TaskGradingOutcome};
+use crate::learn::grade::{QuizQuestionStatistics, StudentGrade, TaskGradingOutcome};
 
 /// How many columns come before those of single questions and tasks.
 pub const SUMMARY_COLUMNS: usize = 6;
-
-pub(super) fn sum_points(assignment: &AssignmentGrader, grade: &StudentGrade) -> (u32, u32) {
-    let all = assignment.points(grade);
-    let sum = |only_earned: bool| all.iter().filter(|it| it.1 || !only_earned).map(|it| it.0).sum();
-    (sum(true), sum(false))
-}
 
 impl ClassGrades {
     /// Returns the points earned, and the maximum.
     #[must_use]
     pub fn points(&self, grade: &StudentGrade) -> (u32, u32) {
-        sum_points(&self.assignment, grade)
+        self.assignment.sum_points(grade)
     }
 
     /// The most points that can be earned.

@@ -1,7 +1,6 @@
 //! Grades a class in one lesson, with the result of each question and task.
 
 use super::archived_lessons::ArchivedVersion;
-use super::grade_table::sum_points;
 use super::lesson_path_normalisation::NormalisedLessonPath;
 use super::lesson_progress_lookup::LessonProgressMatcher;
 use super::mark_sheet::{DoneItem, MarkColumn, MarkSheet, MarkedFile, MarkedWork};
@@ -41,7 +40,7 @@ pub struct GradedFile {
     /// The items that have changed since the student worked on them.
     edits: Vec<ItemEdit>,
     /// The points for an earlier version that asked other things, scaled to this one. The grade is then blank.
-    pub(super) scaled_points: Option<u32>,
+    scaled_points: Option<u32>,
 }
 
 impl GradedFile {
@@ -73,7 +72,7 @@ pub struct ClassGrades {
     /// Where students have done a lesson with this file's name and these steps.
     pub addresses: Vec<String>,
     identity: LessonProgressMatcher,
-    pub(super) archive: Vec<ArchivedVersion>,
+    archive: Vec<ArchivedVersion>,
     /// The flaws of the lesson, and remarks on the names of the files.
     remarks: Vec<LocalizedText>,
 }
@@ -220,7 +219,7 @@ impl ClassGrades {
             return Some(GradedFile { grade: Some(grade), notes, ..GradedFile::default() });
         }
 
-        let (points, most) = sum_points(&version.assignment, &grade);
+        let (points, most) = version.assignment.sum_points(&grade);
         Some(GradedFile {
             grade: Some(self.assignment.grade(&Default::default())),
             scaled_points: Some((points * self.most_points() + most / 2) / most.max(1)),
@@ -353,4 +352,73 @@ fn explain_outcome(step: usize, outcome: &TaskGradingOutcome) -> Option<Localize
         TaskGradingOutcome::Broken { why } => ("broken", why.as_str()),
     };
     Some(say!("grade-outcome", step = step + 1, outcome, why))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::archived_lessons::read_archived;
+    use crate::learn::progress::{CourseProgress, LessonProgress, RecordedAnswer};
+
+    const TODAY: &str = include_str!("../../../static/lessons/en/figure-8.md");
+    const OLD: &str = "figure-8@1ea29002";
+
+    /// Grades a student who has given these answers, by the name of a version and its steps.
+    fn grade(mut class: ClassGrades, work: &[(&str, &[(usize, usize)])]) -> Vec<String> {
+        let lessons = work.iter().map(|(name, answers)| LessonProgress {
+            lesson: (*name).into(),
+            answers: answers
+                .iter()
+                .map(|&(step, chosen)| (step, RecordedAnswer { chosen, right: 0 }))
+                .collect(),
+            ..LessonProgress::default()
+        });
+        let text = CourseProgress { lessons: lessons.collect(), ..CourseProgress::default() }.to_file();
+        let file =
+            SubmittedFile { argument: "s001.json".into(), below: None, whole_path: String::new(), size: 1 };
+        class.add_files(&[file], &|_| Ok(text.clone().into_bytes()), &|_| ()).unwrap();
+        class.table().remove(1).split_off(2)
+    }
+
+    fn class(text: &str) -> ClassGrades {
+        ClassGrades::new("figure-8", text).unwrap()
+    }
+
+    #[test]
+    fn a_version_with_other_step_numbers_and_the_same_key_gets_the_same_row() {
+        let (old, today) = (class(read_archived(OLD).unwrap()), class(TODAY));
+        let (then, now) = (old.assignment.questions.clone(), today.assignment.questions.clone());
+        let name = today.assignment.lesson().progress_name("figure-8");
+        assert_ne!(then, now);
+
+        let expected = grade(old, &[(OLD, &then)]);
+        assert_eq!(expected[0], "2");
+        assert_eq!(grade(today, &[(OLD, &then)]), expected);
+        assert_eq!(grade(class(TODAY), &[(OLD, &then), (&name, &[])]), expected);
+        assert_eq!(grade(class(TODAY), &[(OLD, &[]), (&name, &now)]), expected);
+    }
+
+    #[test]
+    fn a_version_that_asked_other_things_is_graded_by_its_own_key_and_scaled() {
+        let question = "ask: Which?\n- [ ] This\n- [x] That\nbecause: So.\n";
+        let earlier =
+            parse(&format!("# Old\nformat: 3\nminutes: 1\n\n{question}\n---\n\n{question}")).unwrap();
+        let mut today = class(TODAY);
+        today.archive[0].assignment = AssignmentGrader::new(earlier).unwrap();
+        assert_eq!(today.most_points(), 4);
+
+        let row = grade(today, &[(OLD, &[(0, 1), (1, 0)])]);
+        assert_eq!(row[0], "2");
+        assert!(row[3].contains("earned 1 of 2"), "{row:?}");
+    }
+
+    #[test]
+    fn work_on_a_built_in_lesson_never_counts_for_a_teachers_own_of_that_name() {
+        let mut published = class(TODAY);
+        published.set_address("course/figure-8.md");
+        for class in [class(&format!("{TODAY}\n---\n\nOne more step.\n")), published] {
+            let row = grade(class, &[(OLD, &[(3, 1)])]);
+            assert!(row[3].starts_with("not graded"), "{row:?}");
+        }
+    }
 }

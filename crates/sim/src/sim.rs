@@ -24,6 +24,7 @@ mod rng;
 mod scheduled_fault_kinds;
 mod server;
 mod setup;
+mod site_layout;
 pub mod sites;
 mod workload;
 mod world;

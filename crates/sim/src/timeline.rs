@@ -7,6 +7,7 @@
 mod bounded_list_deserialisation;
 mod branch;
 mod branch_management;
+mod caption;
 mod checkpoints;
 pub mod compare;
 mod digest;
@@ -30,16 +31,16 @@ mod untraced_replay;
 mod worker_guest_sync;
 
 pub use branch::{Branch, BranchId};
+pub use caption::{CAPTION_MAX, Caption};
 pub use digest::digest_event;
 pub use recorded_run_inputs::{
-    ACTIONS_MAX, RUN_US_MAX, Recording, RecordingError, RunTimestamp, SEMANTICS, StartState, TEXT_MAX,
-    TimedAction,
+    ACTIONS_MAX, FORMAT, RUN_US_MAX, Recording, RecordingError, RunTimestamp, SEMANTICS, StartState,
+    TEXT_MAX, TimedAction,
 };
 pub use run_document::{
-    BRANCHES_MAX, BranchData, CAPTION_MAX, CAPTIONS_MAX, Caption, DOCUMENT, DOCUMENT_ACTIONS_MAX, DigestMark,
-    DocumentError, InitialPlayback, MARKS_MAX, NAME_MAX, RunDocument,
+    BRANCHES_MAX, BranchData, CAPTIONS_MAX, DOCUMENT, DOCUMENT_ACTIONS_MAX, DigestMark, DocumentError,
+    InitialPlayback, MARKS_MAX, NAME_MAX, RunDocument,
 };
-pub use stored::FORMAT;
 pub use unsaved_action_journal::{ActionJournal, JournalPlaybackPosition};
 pub use untraced_replay::{StoppableReplayObserver, UntracedReplayResult, moment, play};
 

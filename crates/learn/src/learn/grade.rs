@@ -155,6 +155,14 @@ impl AssignmentGrader {
         worth.map(|points| points.unwrap_or(1)).zip(earned).collect()
     }
 
+    /// Returns the points that a grade earns, and the maximum.
+    #[must_use]
+    pub fn sum_points(&self, grade: &StudentGrade) -> (u32, u32) {
+        let all = self.points(grade);
+        let sum = |only_earned: bool| all.iter().filter(|it| it.1 || !only_earned).map(|it| it.0).sum();
+        (sum(true), sum(false))
+    }
+
     /// The numbers of the steps that have goals, from 0.
     pub fn tasks(&self) -> impl Iterator<Item = usize> {
         self.tasks.iter().map(|(step, _)| *step)

@@ -1,7 +1,6 @@
 //! A learner's progress as data: the page keeps it, a file carries it, and `wavetank grade` reads it.
 
 use super::lesson::LEVEL_MAX;
-use super::stored_progress::StoredSolution;
 use crate::sim::Digest;
 use crate::timeline::Recording;
 use serde::{Deserialize, Serialize};
@@ -23,8 +22,7 @@ pub struct RecordedAnswer {
 }
 
 /// A learner's solution to some goals of a step, which grading verifies.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(from = "StoredSolution", into = "StoredSolution")]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SubmittedSolution {
     /// The number of the step, from 0.
     pub step: usize,

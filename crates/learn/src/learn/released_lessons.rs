@@ -3,7 +3,6 @@
 //! **The tables here are closed.** They are about lessons that were changed in place, of which teachers have copies. A
 //! lesson that changes now gets a new version, and its old text goes to `static/archived-lessons`.
 
-use super::lesson::unversioned;
 use crate::timeline::{Recording, StartState};
 
 /// Every version of a built-in lesson since release 0.2, as `name@version`, oldest first.
@@ -93,7 +92,7 @@ const FORMER_TITLES: [(&str, [&str; 2]); 17] = [
 /// Lists the versions of a built-in lesson as the names of their progress, oldest first. The last is today's, and the
 /// others are archived under these names.
 pub fn list_versions(lesson: &str) -> impl Iterator<Item = &'static str> {
-    ALL_VERSIONS.lines().filter(move |name| unversioned(name) == lesson)
+    ALL_VERSIONS.lines().filter(move |name| name.split('@').next() == Some(lesson))
 }
 
 /// Returns the version that a built-in lesson had in release 0.1.

@@ -316,13 +316,15 @@ pub fn without_text_digest(name: &str) -> &str {
 
 /// A [`SubmittedSolution`] as it is stored. Without a run, `from` is a slider's position.
 #[derive(Serialize, Deserialize)]
-pub(super) struct StoredSolution {
+struct StoredSolution {
     step: usize,
     goals: Vec<usize>,
     from: u64,
     #[serde(skip_serializing_if = "Option::is_none")]
     run: Option<Arc<Recording>>,
 }
+
+wavetank_base::stored_as!(SubmittedSolution, StoredSolution);
 
 impl From<StoredSolution> for SubmittedSolution {
     fn from(StoredSolution { step, goals, from, run }: StoredSolution) -> SubmittedSolution {

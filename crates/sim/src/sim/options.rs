@@ -22,8 +22,7 @@ pub const ELECTION_US_LEAST: u64 = 1000;
 const CLIENTS: u32 = 2;
 
 /// Timings, network, disk, clients, and variants of the protocol. Times are in microseconds.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[serde(from = "stored::StoredOptions", into = "stored::StoredOptions")]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct SimOptions {
     /// The settings of every server.
     pub raft: raft::Options,

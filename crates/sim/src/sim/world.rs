@@ -14,7 +14,7 @@ use super::packet_content::{ClientReply, DropReason, PacketContent};
 use super::rng::DistributionShape;
 use super::server::{MessageAwaitingWrite, ProposedRequest, RunningTimer, Server};
 use super::setup::Setup;
-use super::sites::SiteLayout;
+use super::site_layout::SiteLayout;
 use super::workload::Workload;
 use crate::kv::{KvCommand, KvOutput};
 use crate::raft::{

@@ -1,8 +1,9 @@
 //! A branch: one version of a run's history, with its recording and the results of replaying it.
 
+use super::caption::Caption;
 use super::checkpoints::Checkpoints;
 use super::replay_verification::{ReplayDigestVerifier, ReplayMatchStatus, RunPosition};
-use super::run_document::{BranchData, Caption};
+use super::run_document::BranchData;
 use super::{Recording, RecordingError, Run, RunTimestamp, SEMANTICS, TermHistory};
 use crate::i18n::say;
 use crate::sim::Digest;

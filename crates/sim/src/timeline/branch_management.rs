@@ -2,10 +2,9 @@
 //! document.
 
 use super::branch::{Branch, BranchId, default_name};
+use super::caption::Caption;
 use super::navigation::{SeekTarget, Timeline, UNLIMITED_BUDGET};
-use super::run_document::{
-    BRANCHES_MAX, BranchData, Caption, DOCUMENT, DigestMark, InitialPlayback, RunDocument,
-};
+use super::run_document::{BRANCHES_MAX, BranchData, DOCUMENT, DigestMark, InitialPlayback, RunDocument};
 use super::undo_entry::BranchUndo;
 use super::{JsonParseError, Recording, RecordingError, Run, SEMANTICS};
 use crate::i18n::say;

@@ -1,7 +1,6 @@
 //! Recordings: the setup, start state and timed actions that fully determine a run.
 
 use super::guest_steps::GuestStart;
-use super::stored::{FORMAT_WITH_GUESTS, StoredRecording, StoredStart};
 use crate::i18n::{LocalizedText, say};
 use crate::raft::Rules;
 use crate::sim::{Action, Setup};
@@ -9,6 +8,10 @@ use crate::spelling::JsonParseError;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
+/// The format of a recording without guests.
+pub const FORMAT: u32 = 1;
+/// The format of a recording that holds the answers of guests. Earlier releases refuse it.
+pub(super) const FORMAT_WITH_GUESTS: u32 = 2;
 /// The version of the simulator's behaviour. It increases whenever the same recording would replay
 /// differently. Older recordings run with the current behaviour, and [`super::ReplayMatchStatus`] says whether they
 /// diverge.
@@ -21,8 +24,7 @@ pub const TEXT_MAX: usize = 32 << 20;
 pub const RUN_US_MAX: u64 = 7_200_000_000;
 
 /// Everything needed to replay a run.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "StoredRecording", into = "StoredRecording")]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recording {
     /// The version of the simulator's behaviour, [`SEMANTICS`].
     pub semantics: u32,
@@ -37,8 +39,7 @@ pub struct Recording {
 }
 
 /// The state in which a run's servers begin.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "StoredStart", into = "StoredStart")]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum StartState {
     /// A new cluster.
     #[default]

@@ -2,9 +2,10 @@
 
 use super::EVENTS_MAX;
 use super::bounded_list_deserialisation::{BoundedListItem, bounded};
+use super::caption::{CAPTION_MAX, Caption};
 use super::link::{self, LINK_JSON_MAX, LinkError, ShareLinkTooLong};
 use super::recorded_run_inputs::{ACTIONS_MAX, Recording, RecordingError, TEXT_MAX};
-use super::stored::{StoredCaption, find_refused_branch};
+use super::stored::find_refused_branch;
 use crate::file_type::{DetectedFileType, recognise};
 use crate::i18n::{LocalizedText, say};
 use crate::sim::Digest;
@@ -20,8 +21,6 @@ pub const BRANCHES_MAX: usize = 64;
 pub const DOCUMENT_ACTIONS_MAX: usize = 2 * ACTIONS_MAX;
 /// The longest name of a run or a branch, in characters.
 pub const NAME_MAX: usize = 120;
-/// The longest caption, in characters.
-pub const CAPTION_MAX: usize = 2000;
 /// The most captions of a branch.
 pub const CAPTIONS_MAX: usize = 1000;
 /// The most digests of a branch.
@@ -86,18 +85,6 @@ pub struct DigestMark {
     /// Serialised as 16 hexadecimal digits, since a JavaScript number cannot hold 64 bits.
     #[serde(serialize_with = "write_digest", deserialize_with = "read_digest")]
     pub digest: Digest,
-}
-
-/// A sentence about a stretch of a run.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(from = "StoredCaption", into = "StoredCaption")]
-pub struct Caption {
-    /// The event count at which the caption ends. It begins where the previous one ends.
-    pub until: u64,
-    /// The large line, as plain text.
-    pub headline: String,
-    /// The smaller text below it, which may be empty.
-    pub detail: String,
 }
 
 /// The playback position and state with which a run opens.

@@ -4,6 +4,4 @@ mod caption;
 mod guest_steps;
 mod recording;
 
-pub(super) use caption::StoredCaption;
-pub use recording::FORMAT;
-pub(super) use recording::{FORMAT_WITH_GUESTS, StoredRecording, StoredStart, find_refused_branch};
+pub(super) use recording::find_refused_branch;

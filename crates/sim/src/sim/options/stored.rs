@@ -9,7 +9,7 @@ macro_rules! stored_options {
     ($($name:ident: $kind:ty = $($place:ident).+,)* @optional $($later:ident: $later_kind:ty = $($later_place:ident).+,)*) => {
         #[derive(Serialize, Deserialize)]
         #[serde(default, rename_all = "camelCase", deny_unknown_fields)]
-        pub(super) struct StoredOptions {
+        struct StoredOptions {
             $($name: $kind,)*
             $(#[serde(skip_serializing_if = "is_off")] $later: $later_kind,)*
         }
@@ -63,6 +63,8 @@ stored_options! {
     bootstrap: Bootstrap = bootstrap,
     paper: bool = paper,
 }
+
+wavetank_base::stored_as!(SimOptions, StoredOptions);
 
 impl Default for StoredOptions {
     fn default() -> StoredOptions {

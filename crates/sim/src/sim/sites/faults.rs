@@ -1,10 +1,9 @@
 //! Crashes, restarts and cuts off a whole site, by ordinary actions.
 
-use super::detection::list_links;
-use super::layout::site_letter;
 use crate::i18n::{LocalizedText, say};
 use crate::raft::ServerSet;
 use crate::sim::action::Action;
+use crate::sim::site_layout::{list_links, site_letter};
 use crate::sim::world::World;
 
 /// Something that is done to all servers of a site.
@@ -51,6 +50,7 @@ fn cut_off(world: &World, site: ServerSet) -> Vec<Action> {
     }
 
     // A partition would replace the earlier cuts.
-    let crossing = list_links(world).filter(|(from, to)| site.contains(*from) != site.contains(*to));
+    let crossing = list_links(world.servers().len() as u8)
+        .filter(|(from, to)| site.contains(*from) != site.contains(*to));
     crossing.map(|(from, to)| Action::Cut { from, to }).collect()
 }

@@ -1,11 +1,10 @@
 //! The actions that put servers into sites, and that keep their links right when something else changes.
 
-use super::detection::list_links;
-use super::layout::SiteLayout;
 use crate::i18n::{LocalizedText, say};
 use crate::raft::{Rule, ServerId, ServerSet, Unobserved};
 use crate::sim::action::Action;
 use crate::sim::options::NetworkLinkOptions;
+use crate::sim::site_layout::{SiteLayout, list_links};
 use crate::sim::world::{DynEventSink, World};
 
 impl SiteLayout {
@@ -16,7 +15,7 @@ impl SiteLayout {
     pub fn list_link_actions(&self, world: &World) -> Result<Vec<Action>, LocalizedText> {
         let network = world.network();
         let mut actions = Vec::new();
-        for (from, to) in list_links(world) {
+        for (from, to) in list_links(world.servers().len() as u8) {
             let link = network.own_link(from, to).unwrap_or(network.default);
             let latency = self.latency(from, to).unwrap_or(network.default.latency);
             if latency != link.latency {
@@ -58,7 +57,7 @@ pub fn list_link_updates(world: &World, action: &Action) -> Vec<Action> {
 fn follow_default(world: &World, new: NetworkLinkOptions) -> Vec<Action> {
     let old = world.network().default;
     let mut actions = Vec::new();
-    for (from, to) in list_links(world) {
+    for (from, to) in list_links(world.servers().len() as u8) {
         let Some(own) = world.network().own_link(from, to) else { continue };
         let link = NetworkLinkOptions {
             latency: follow(own.latency, old.latency, new.latency),
@@ -90,7 +89,8 @@ fn place_new_server(world: &World, replaced: Option<ServerId>) -> Option<Vec<Act
 
     // In an experiment's run, the links within a site may differ from the default too.
     let default = world.network().default;
-    let neighbours = list_links(world).find(|(from, to)| layout.latency(*from, *to).is_none());
+    let neighbours =
+        list_links(world.servers().len() as u8).find(|(from, to)| layout.latency(*from, *to).is_none());
     let local = neighbours.and_then(|(from, to)| world.network().own_link(from, to)).unwrap_or(default);
 
     let mut actions = Vec::new();

@@ -18,7 +18,7 @@ use crate::sim::options::SimOptions;
 use crate::sim::packet_content::DropReason;
 use crate::sim::range_checks::{check_range, check_span};
 use crate::sim::server::{RunningTimer, Server};
-use crate::sim::sites::SiteLayout;
+use crate::sim::site_layout::SiteLayout;
 use crate::sim::workload::Workload;
 
 impl World {
@@ -234,7 +234,7 @@ impl World {
             | Action::Boot { .. }
             | Action::Wipe { .. } = action
             {
-                self.sites = SiteLayout::detect(self);
+                self.sites = SiteLayout::detect(&self.network, self.servers.len() as u8);
             }
             (0..self.servers.len()).for_each(|slot| self.reschedule(slot));
             self.event_queue.put_clients(&self.clients);

@@ -5,10 +5,12 @@ use serde::{Deserialize, Serialize};
 
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(in crate::timeline) struct StoredCaption {
+struct StoredCaption {
     until: u64,
     text: String,
 }
+
+wavetank_base::stored_as!(Caption, StoredCaption);
 
 impl From<Caption> for StoredCaption {
     /// The line break is there even without a detail, so that the headline is never split.

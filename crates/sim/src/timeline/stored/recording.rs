@@ -6,21 +6,16 @@ use crate::raft::Timer;
 use crate::sim::{Action, Setup};
 use crate::spelling::JsonParseError;
 use crate::timeline::bounded_list_deserialisation::{BoundedListItem, bounded};
-use crate::timeline::recorded_run_inputs::check_semantics;
+use crate::timeline::recorded_run_inputs::{FORMAT, FORMAT_WITH_GUESTS, check_semantics};
 use crate::timeline::{
     ACTIONS_MAX, Recording, RecordingError, RunTimestamp, StartState, TEXT_MAX, TimedAction,
 };
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-/// The format of a recording without guests.
-pub const FORMAT: u32 = 1;
-/// The format of a recording that holds the answers of guests. Earlier releases refuse it.
-pub(in crate::timeline) const FORMAT_WITH_GUESTS: u32 = 2;
-
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(in crate::timeline) struct StoredRecording {
+struct StoredRecording {
     format: u32,
     semantics: u32,
     #[serde(default)]
@@ -33,12 +28,15 @@ pub(in crate::timeline) struct StoredRecording {
 
 #[derive(Default, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub(in crate::timeline) enum StoredStart {
+enum StoredStart {
     #[default]
     Empty,
     /// Shorthand, or the text of [`guest_steps`].
     State(String),
 }
+
+wavetank_base::stored_as!(Recording, StoredRecording);
+wavetank_base::stored_as!(StartState, StoredStart);
 
 impl From<StartState> for StoredStart {
     fn from(start: StartState) -> StoredStart {

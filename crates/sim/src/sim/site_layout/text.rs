@@ -1,6 +1,6 @@
 //! Reads and writes a layout as text, such as `2+2+1` with `60/80/140`.
 
-use super::layout::{SITES_MAX, SiteLayout, list_pairs, parse_site_letter, site_letter};
+use super::{SITES_MAX, SiteLayout, list_pairs, parse_site_letter, site_letter};
 use crate::i18n::{LocalizedText, all, say};
 use crate::raft::{MAX_SERVERS, ServerId, ServerSet, TimerRange};
 use crate::sim::options::durations::TypedDuration;

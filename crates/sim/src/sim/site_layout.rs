@@ -1,5 +1,8 @@
 //! Which servers share a site, and how far apart the sites are.
 
+mod detection;
+mod text;
+
 use crate::raft::{ServerId, ServerSet, TimerRange};
 use crate::sim::range_checks::SPAN_US_MAX;
 
@@ -15,7 +18,7 @@ pub struct SiteLayout {
     /// Ordered by their first servers, since the links hold no names. None is empty.
     pub(super) groups: Vec<ServerSet>,
     /// The one-way latency for each of [`list_pairs`].
-    pub(super) latencies_us: Vec<u64>,
+    latencies_us: Vec<u64>,
 }
 
 /// Returns the name of a site: `A` for index 0.
@@ -31,8 +34,14 @@ pub fn parse_site_letter(text: &str) -> Option<usize> {
     (0..SITES_MAX).find(|site| site_letter(*site) == letter)
 }
 
+/// Lists the links between this many servers, in both directions.
+pub(super) fn list_links(servers: u8) -> impl Iterator<Item = (ServerId, ServerId)> {
+    let others = move |from| ServerId::first(servers).filter(move |to| *to != from).map(move |to| (from, to));
+    ServerId::first(servers).flat_map(others)
+}
+
 /// Lists the pairs among this many sites.
-pub(super) fn list_pairs(sites: usize) -> impl Iterator<Item = (usize, usize)> {
+fn list_pairs(sites: usize) -> impl Iterator<Item = (usize, usize)> {
     PAIRS.into_iter().filter(move |(_, second)| *second < sites)
 }
 
