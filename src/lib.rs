@@ -49,15 +49,37 @@ mod chinese;
 
 #[doc(inline)]
 pub use {
-    wavetank_base::{collections, file_type},
-    wavetank_explain::{explain, layout, story, why_questions},
-    wavetank_explore as explore,
-    wavetank_formats::{export, import},
-    wavetank_js as js,
-    wavetank_learn::{console, learn},
-    wavetank_raft as raft,
-    wavetank_sim::{check, kv, sim, timeline},
+    wavetank_base::collections,
+    wavetank_check as check, wavetank_console as console,
+    wavetank_explain::{layout, sentences as explain, story, why_questions},
+    wavetank_file_type as file_type,
+    wavetank_interop::{export, import},
+    wavetank_js as js, wavetank_raft as raft,
+    wavetank_sim::{self as sim, kv},
+    wavetank_timeline as timeline,
 };
+
+/// Tools that examine many runs: [`search`](explore::search()) finds a shortest run to a goal,
+/// [`fuzz_seeds`](explore::fuzz_seeds) tries random faults, and [`measure`](explore::measure) runs experiments.
+pub mod explore {
+    #[doc(inline)]
+    pub use {wavetank_experiments as measure, wavetank_fuzz::*, wavetank_search::*};
+}
+
+/// What a learner works with: lessons and the progress in them, examples, scripts and the game.
+pub mod learn {
+    #[doc(inline)]
+    pub use {
+        wavetank_addresses::*,
+        wavetank_examples::{self as examples, broken_rules, fault_presets, rule_pairs_report},
+        wavetank_game as game,
+        wavetank_lessons::{
+            self as lesson, custom_lesson_ids, edits, figure2, grade, hand_in, lesson_recorder, markdown,
+            progress, released_lessons, stored_progress,
+        },
+        wavetank_scripts::*,
+    };
+}
 
 #[cfg(feature = "grading")]
 #[doc(inline)]

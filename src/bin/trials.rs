@@ -3,7 +3,7 @@
 
 use js_sys::Date;
 use wasm_bindgen::prelude::*;
-use wavetank_explore::measure::TrialBatch;
+use wavetank_experiments::TrialBatch;
 
 /// The real duration of a batch. It is short, since a moved slider must wait for the batches under way.
 const BATCH_MS: f64 = 15.0;

@@ -2,7 +2,7 @@
 
 use crate::solution_patches::SolutionPatch;
 use crate::{LIMIT, process};
-use wavetank::learn::lesson::scenario::play;
+use wavetank::learn::scenario::play;
 use wavetank::raft::ServerSet;
 use wavetank::sim::Setup;
 use wavetank::story::story;

@@ -10,7 +10,7 @@ use wavetank::check::imported_history_data::ImportedHistory;
 use wavetank::check::linearizability::{LinearizabilityLimits, judge};
 use wavetank::kv::{KvOutput, Op};
 use wavetank::layout::history::{HistoryChart, OperationBarStatus, OrderVerdict, Request, RunHistory};
-use wavetank::learn::lesson::{parse, scenario};
+use wavetank::learn::{lesson::parse, scenario};
 use wavetank::raft::Rules;
 use wavetank::sim::Setup;
 

@@ -12,7 +12,7 @@ use judge::{Judge, first_change};
 use std::collections::{BTreeMap, BTreeSet};
 use wavetank::explore::FuzzFeatureSet;
 use wavetank::kv::Op;
-use wavetank::learn::lesson::scenario;
+use wavetank::learn::scenario;
 use wavetank::raft::{Node, ReadMode, Rule, Rules, ServerId};
 use wavetank::sim::{Action, ClientId, Event, EventId, RequestOutcome, Setup};
 use wavetank::story::{CaptionScope, Narrator, caption, story};

@@ -5,7 +5,7 @@ use crate::{npm, repo_files, setup};
 use std::collections::BTreeSet;
 
 /// Together, these depend on all of the engine.
-const TOP_CRATES: [&str; 2] = ["learn", "formats"];
+const TOP_CRATES: [&str; 2] = ["scripts", "interop"];
 
 /// Each crate of the engine and below it, with its features, in a build with these arguments.
 fn list_engine(arguments: &[&str]) -> BTreeSet<String> {

@@ -7,12 +7,10 @@ use crate::subprocess::TaskResult;
 use std::path::Path;
 
 /// Crates that consist of layers, each with its layers from the bottom up.
-const LAYERS: [(&str, &str); 6] = [
-    ("base", "collections i18n json spelling file_type"),
-    ("sim", "kv sim check timeline"),
-    ("explain", "account layout explain why_questions story"),
-    ("formats", "import export"),
-    ("learn", "console learn"),
+const LAYERS: [(&str, &str); 4] = [
+    ("base", "collections i18n json spelling stored_as"),
+    ("explain", "account layout sentences why_questions story"),
+    ("interop", "import export"),
     (PAGE, "browser labels state runs jobs widgets commands picture panels export screens page"),
 ];
 
@@ -66,8 +64,6 @@ fn explain_forbidden_import(module: &[String], path: &[String]) -> Option<String
             (Some(here), Some(there)) => {
                 (there > here).then(|| format!("`{own}` imports from `{name}`, which is not below it."))
             }
-            // Any other name at the root of an engine crate comes from a crate below it.
-            (Some(_), None) if *parent != PAGE && name != "*" => None,
             (Some(_), None) => Some(format!("`{own}` names `{parent}::{name}`: name it by its layer.")),
         }
     })
@@ -87,46 +83,52 @@ mod tests {
 
     #[test]
     fn an_import_from_above_is_named_with_file_and_line() {
-        let source = "//! The store.\nuse crate::raft::Term;\nuse crate::sim::World;\n";
+        let source = "//! The store.\nuse wavetank_raft::Term;\nuse crate::layout::World;\n";
         assert_eq!(
-            breaches_in(Path::new("crates/sim/src/kv/store.rs"), source),
-            ["crates/sim/src/kv/store.rs:3: `kv` imports from `sim`, which is not below it."]
+            breaches_in(Path::new("crates/explain/src/account/store.rs"), source),
+            [
+                "crates/explain/src/account/store.rs:3: `account` imports from `layout`, which is not below it."
+            ]
         );
     }
 
-    /// Each case has a file of the crate `sim`, its source, and the expected number of forbidden imports.
+    /// Each case has a file of the crate `explain`, its source, and the expected number of forbidden imports.
     #[test]
     fn every_way_to_write_a_path_is_followed() {
         let cases = [
-            ("kv.rs", "use crate::raft::Index;", 0),
-            ("kv.rs", "use crate::sim::World;", 1),
-            ("sim.rs", "use crate::{kv::Store, raft::{self, Node}};", 0),
-            ("sim.rs", "use crate::{kv::Store, check::{Check, Goal as G}, raft};", 1),
-            ("sim/network.rs", "use crate::{check, kv, timeline};", 2),
-            ("check.rs", "fn f() -> crate::timeline::Run { crate::timeline::Run::new() }", 1),
-            ("sim.rs", "use crate::check as checks;", 1),
+            ("account.rs", "use wavetank_raft::Index;", 0),
+            ("account.rs", "use crate::layout::World;", 1),
+            ("layout.rs", "use crate::{account::Store};", 0),
+            ("layout.rs", "use crate::{account::Store, sentences::{Check, Goal as G}};", 1),
+            ("layout/network.rs", "use crate::{sentences, account, story};", 2),
+            ("sentences.rs", "fn f() -> crate::story::Run { crate::story::Run::new() }", 1),
+            ("layout.rs", "use crate::sentences as checks;", 1),
             // Relative paths.
-            ("kv/store.rs", "use super::Op;", 0),
-            ("kv/store.rs", "use super::super::sim::World;", 1),
-            ("kv.rs", "use super::sim;", 1),
-            ("kv/store/segment.rs", "use super::super::Op;", 0),
-            ("kv.rs", "use self::sessions::Session;", 0),
-            ("kv/store.rs", "mod tests { use super::*; use super::super::Op; }", 0),
-            ("kv/store.rs", "mod tests { use super::super::super::sim::World; }", 1),
-            ("kv/store.rs", "mod a { fn f() {} } use super::super::sim;", 1),
+            ("account/store.rs", "use super::Op;", 0),
+            ("account/store.rs", "use super::super::layout::World;", 1),
+            ("account.rs", "use super::layout;", 1),
+            ("account/store/segment.rs", "use super::super::Op;", 0),
+            ("account.rs", "use self::sessions::Session;", 0),
+            ("account/store.rs", "mod tests { use super::*; use super::super::Op; }", 0),
+            ("account/store.rs", "mod tests { use super::super::super::layout::World; }", 1),
+            ("account/store.rs", "mod a { fn f() {} } use super::super::layout;", 1),
             // In macros, and through a glob.
-            ("kv.rs", "macro_rules! m { () => { $crate::sim::now() } }", 1),
-            ("kv.rs", "use crate::*;", 1),
-            ("kv.rs", "use super::*;", 1),
+            ("account.rs", "macro_rules! m { () => { $crate::layout::now() } }", 1),
+            ("account.rs", "use crate::*;", 1),
+            ("account.rs", "use super::*;", 1),
             // Comments, strings, visibilities and other crates' paths are not imports.
-            ("kv.rs", "// use crate::sim;\n/* crate::sim */ const A: &str = \"crate::sim\";", 0),
-            ("kv.rs", "pub(crate) fn f() {} pub(in crate::kv) fn g() {} use std::sim::X;", 0),
+            (
+                "account.rs",
+                "// use crate::layout;\n/* crate::layout */ const A: &str = \"crate::layout\";",
+                0,
+            ),
+            ("account.rs", "pub(crate) fn f() {} pub(in crate::account) fn g() {} use std::layout::X;", 0),
             // The crate's root may import every layer, and a new folder must be added to the list of layers.
-            ("lib.rs", "pub mod kv; pub use crate::sim::World;", 0),
-            ("attic.rs", "use crate::raft::Node;", 1),
+            ("lib.rs", "pub mod account; pub use crate::layout::World;", 0),
+            ("attic.rs", "use crate::account::Op;", 1),
         ];
         for (path, source, expected) in cases {
-            let breaches = breach_messages(&format!("crates/sim/src/{path}"), source);
+            let breaches = breach_messages(&format!("crates/explain/src/{path}"), source);
             assert_eq!(breaches.len(), expected, "{path}: {source}\n{breaches:#?}");
         }
     }

@@ -1,5 +1,5 @@
-//! Utilities for all of Wavetank's crates that know nothing of Raft: sorts for [`collections`], translated
-//! messages ([`i18n`]), and [`file_type`] detection.
+//! Utilities for all of Wavetank's crates that know nothing of Raft: sorts for [`collections`], and translated
+//! messages ([`i18n`]).
 //!
 //! ```
 //! use wavetank_base::i18n::{self, LocalizedText};
@@ -14,7 +14,6 @@
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
 pub mod collections;
-pub mod file_type;
 pub mod i18n;
 pub mod json;
 pub mod spelling;

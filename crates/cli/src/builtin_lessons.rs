@@ -4,7 +4,7 @@ use crate::exit::{CliError, file_error};
 use crate::input_file::InputFile;
 use include_dir::{Dir, include_dir};
 use serde::Deserialize;
-use wavetank_learn::learn::lesson::TEXT_MAX;
+use wavetank_lessons::TEXT_MAX;
 
 static LESSONS: Dir = include_dir!("$CARGO_MANIFEST_DIR/../../static/lessons/en");
 static EARLIER_LESSONS: Dir = include_dir!("$CARGO_MANIFEST_DIR/../../static/earlier-lessons/en");

@@ -5,7 +5,7 @@ use serde::Serialize;
 use std::path::is_separator;
 use std::time::Duration;
 use textwrap::core::display_width;
-pub use wavetank_learn::learn::run_report::pluralise;
+pub use wavetank_scripts::run_report::pluralise;
 
 /// Returns a line that explains the first source such as `(D6.4)` in a text, if it has one.
 pub fn explain_source(text: &str) -> Option<String> {

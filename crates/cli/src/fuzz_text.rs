@@ -1,7 +1,7 @@
 //! What `fuzz` and `merge` say about the coverage of their runs.
 
-use wavetank_explore::FuzzFeatureSet;
-use wavetank_explore::rule_needs::{RuleNeed, describe_unfuzzed};
+use wavetank_fuzz::FuzzFeatureSet;
+use wavetank_fuzz::rule_needs::{RuleNeed, describe_unfuzzed};
 use wavetank_raft::{Rule, Rules};
 
 /// The counters whose names in JSON and in shards are not Raft's words, each with the words to print.

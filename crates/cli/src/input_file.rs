@@ -7,7 +7,7 @@ use std::io::{self, Read};
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use wavetank_base::i18n::say;
-use wavetank_formats::import;
+use wavetank_interop::import;
 
 const CHUNK_BYTES: usize = 1 << 18;
 /// UTF-16 takes up to twice the bytes of UTF-8, so a file may exceed the limit of its text by up to this much.

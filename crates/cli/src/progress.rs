@@ -3,7 +3,7 @@
 use indicatif::{MultiProgress, ProgressBar, ProgressStyle};
 use std::sync::LazyLock;
 use std::time::{Duration, Instant};
-use wavetank_formats::import::printable;
+use wavetank_interop::import::printable;
 
 const REDRAW_EVERY: Duration = Duration::from_millis(200);
 /// The number of steps in a full bar.

@@ -2,9 +2,9 @@
 
 use crate::exit::CliError;
 use serde::Serialize;
-use wavetank_explore::check_reachability;
-use wavetank_learn::learn::run_report::format_objections;
-use wavetank_sim::sim::notation::{ClusterStatePattern, ServerShorthand, VotedState, describe_assumed};
+use wavetank_scripts::run_report::format_objections;
+use wavetank_search::check_reachability;
+use wavetank_sim::notation::{ClusterStatePattern, ServerShorthand, VotedState, describe_assumed};
 
 /// The `start` of `search --json`.
 #[derive(Serialize)]

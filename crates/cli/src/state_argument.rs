@@ -6,7 +6,7 @@ use crate::input_file::InputFile;
 use crate::output_file::OutputFile;
 use crate::overwrite_check::check_outputs;
 use wavetank_base::i18n::say;
-use wavetank_sim::sim::notation::StateRefusal;
+use wavetank_sim::notation::StateRefusal;
 
 /// The longest state in a file, in bytes.
 const STATE_MAX: u64 = 100_000;

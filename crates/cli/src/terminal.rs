@@ -6,7 +6,7 @@ use clap::builder::styling::{AnsiColor, Style};
 use std::fmt;
 use std::io::{self, Write};
 use std::path::Path;
-use wavetank_formats::import::printable;
+use wavetank_interop::import::printable;
 
 /// A report in which verdicts are marked for colouring. Styles are kept apart from the text, so that a quoted file can't
 /// forge them.

@@ -27,7 +27,7 @@ pub use narrator::{Narrator, Outlook};
 pub use stream::StoryStream;
 pub use wording::StoryLine;
 
-use crate::timeline::Run;
+use wavetank_timeline::Run;
 
 /// Tells the story of all events in a run's trace.
 #[must_use]

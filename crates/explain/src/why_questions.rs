@@ -40,12 +40,12 @@ pub use servers::harmless_leaders;
 pub use suggestions::{about_client, about_entry, about_event, about_message, about_server, now, why};
 pub use what_if::{arrival, reply_to};
 
-use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
-use crate::raft::{Index, ServerId, Term};
-use crate::sim::{ClientId, EventId, PacketName, Server};
-use crate::timeline::Run;
 use context::QuestionContext;
 use std::hash::{Hash, Hasher};
+use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, say};
+use wavetank_raft::{Index, ServerId, Term};
+use wavetank_sim::{ClientId, EventId, PacketName, Server};
+use wavetank_timeline::Run;
 
 /// Refers to a log entry by index and server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

@@ -1,11 +1,11 @@
 //! Grades work on an earlier version of a built-in lesson against the text that the student saw.
 
 use super::lesson_path_normalisation::NormalisedLessonPath;
-use crate::learn::grade::{AssignmentGrader, StudentGrade};
-use crate::learn::lesson::{Lesson, parse};
-use crate::learn::progress::CourseProgress;
-use crate::learn::released_lessons::list_versions;
 use include_dir::{Dir, include_dir};
+use wavetank_lessons::grade::{AssignmentGrader, StudentGrade};
+use wavetank_lessons::progress::CourseProgress;
+use wavetank_lessons::released_lessons::list_versions;
+use wavetank_lessons::{Lesson, parse};
 
 static ARCHIVE: Dir = include_dir!("$CARGO_MANIFEST_DIR/../../static/archived-lessons/en");
 

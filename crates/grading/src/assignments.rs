@@ -4,11 +4,11 @@ use super::course_outline::{CourseOutline, OUTLINE_FILE, OutlineItem, OutlineIte
 use super::lesson_path_normalisation::{COURSE, NormalisedLessonPath, to_nfc};
 use super::stage_range::StageRange;
 use super::submission_walker::FileReadResult;
-use crate::collections::by_key;
-use crate::i18n::{LocalizedText, all, say};
-use crate::import;
-use crate::learn::lesson::{TEXT_MAX, parse};
 use serde::{Deserialize, Serialize};
+use wavetank_base::collections::by_key;
+use wavetank_base::i18n::{LocalizedText, all, say};
+use wavetank_interop::import;
+use wavetank_lessons::{TEXT_MAX, parse};
 
 /// Returns the text of the built-in lesson with a name, if there is one.
 pub type BuiltInReader<'a> = &'a dyn Fn(&str) -> Option<String>;

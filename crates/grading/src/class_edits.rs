@@ -1,9 +1,9 @@
 //! The edits of lessons that touch a class's work, each named once.
 
 use super::mark_sheet::MarkSheet;
-use crate::collections::sort_by_key;
-use crate::i18n::say;
-use crate::learn::edits::{Decisions, ItemEdit};
+use wavetank_base::collections::sort_by_key;
+use wavetank_base::i18n::say;
+use wavetank_lessons::edits::{Decisions, ItemEdit};
 
 /// An edit, and how many files have work from before it.
 #[derive(Clone, Debug, PartialEq)]

@@ -8,11 +8,11 @@ use super::mark_sheet::{MarkColumn, MarkSheet, MarkedFile, MarkedWork, Submitted
 use super::stage_range::StageRange;
 use super::submission_paths::{SubmissionPath, SubmittedFile};
 use super::submission_walker::{FileReadResult, walk_class};
-use crate::i18n::{LocalizedText, say};
-use crate::import;
-use crate::learn::edits::Decisions;
-use crate::learn::progress::RECORD_MAX;
-use crate::learn::stored_progress::StoredProgress;
+use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_interop::import;
+use wavetank_lessons::edits::Decisions;
+use wavetank_lessons::progress::RECORD_MAX;
+use wavetank_lessons::stored_progress::StoredProgress;
 
 /// Finds the servers in a file, given its path and text. A server that can't be tested has the reason instead.
 pub type ServerFinder = fn(&str, &str) -> Vec<Result<SubmittedCode, LocalizedText>>;

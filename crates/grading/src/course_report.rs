@@ -3,8 +3,8 @@
 use super::csv::{self, escape_formula};
 use super::mark_sheet::{MarkSheet, StudentMarks};
 use super::{CourseGrader, GradeReport, GradeReportFormat, LearningPlatform};
-use crate::i18n::say;
 use serde_json::{Value, json};
+use wavetank_base::i18n::say;
 
 impl CourseGrader {
     /// Formats the marks that [`Self::grade`] has returned. An assignment that a student has not begun does

@@ -1,8 +1,8 @@
 //! A course's marks as a table of texts, with a row for each student.
 
 use super::mark_sheet::{MarkSheet, MarkedWork, StudentMark, StudentMarks};
-use crate::collections::by_key;
-use crate::i18n::{LocalizedText, all, say};
+use wavetank_base::collections::by_key;
+use wavetank_base::i18n::{LocalizedText, all, say};
 
 impl MarkSheet {
     /// The heads of the columns, and then a line for each student. A missing mark is an empty cell.

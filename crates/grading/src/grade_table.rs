@@ -1,9 +1,9 @@
 //! The grades as a table of texts, and the statistics as sentences.
 
 use super::lesson_grades::{ClassGrades, GradedFile};
-use crate::i18n::{LocalizedText, say};
-use crate::learn::edits::ItemChange;
-use crate::learn::grade::{QuizQuestionStatistics, StudentGrade, TaskGradingOutcome};
+use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_lessons::edits::ItemChange;
+use wavetank_lessons::grade::{QuizQuestionStatistics, StudentGrade, TaskGradingOutcome};
 
 /// How many columns come before those of single questions and tasks.
 pub const SUMMARY_COLUMNS: usize = 6;

@@ -6,7 +6,7 @@
 use super::csv::{self, escape_formula};
 use super::mark_sheet::{MarkSheet, MarkedFile, StudentMark, StudentMarks};
 use super::submitter::{LearningPlatform, PlatformStudent, Submitter};
-use crate::i18n::{LocalizedText, all, say};
+use wavetank_base::i18n::{LocalizedText, all, say};
 
 /// Canvas takes a column whose title contains one of these for a total, and skips it.
 const CANVAS_TOTALS: [&str; 9] = [

@@ -4,13 +4,13 @@ use super::{
     ClassGrades, CourseGrader, CourseOutline, FileReadResult, GradeReportFormat, MarkSheet, SubmittedFile,
     workbook,
 };
-use crate::i18n::say;
-use crate::import;
-use crate::learn::edits::{CarriedWork, Decisions};
-use crate::learn::lesson::{ShownLesson, TEXT_MAX};
 use js_sys::{Function, Uint8Array};
 use wasm_bindgen::prelude::{JsCast, JsValue, wasm_bindgen};
+use wavetank_base::i18n::say;
+use wavetank_interop::import;
 use wavetank_js::bridge::{JsResult, plain};
+use wavetank_lessons::edits::{CarriedWork, Decisions};
+use wavetank_lessons::{ShownLesson, TEXT_MAX};
 
 /// See [`CourseOutline::parse_in`].
 #[wasm_bindgen(js_name = readOutline)]

@@ -7,14 +7,14 @@ use super::mark_sheet::{DoneItem, MarkColumn, MarkSheet, MarkedFile, MarkedWork}
 use super::submission_paths::SubmittedFile;
 use super::submission_walker::{FileReadResult, walk_class};
 use super::submitter::Submitter;
-use crate::collections::by_key;
-use crate::i18n::{LocalizedText, all, say};
-use crate::import;
-use crate::learn::edits::{CarriedWork, Decisions, ItemChange, ItemEdit};
-use crate::learn::grade::{AssignmentGrader, QuizQuestionStatistics, StudentGrade, TaskGradingOutcome};
-use crate::learn::lesson::{list_key_flaws, parse, unversioned};
-use crate::learn::progress::{ProgressFileIntegrity, RECORD_MAX};
-use crate::learn::stored_progress::StoredProgress;
+use wavetank_base::collections::by_key;
+use wavetank_base::i18n::{LocalizedText, all, say};
+use wavetank_interop::import;
+use wavetank_lessons::edits::{CarriedWork, Decisions, ItemChange, ItemEdit};
+use wavetank_lessons::grade::{AssignmentGrader, QuizQuestionStatistics, StudentGrade, TaskGradingOutcome};
+use wavetank_lessons::progress::{ProgressFileIntegrity, RECORD_MAX};
+use wavetank_lessons::stored_progress::StoredProgress;
+use wavetank_lessons::{list_key_flaws, parse, unversioned};
 
 /// The maximum length of [`ClassGrades::addresses`].
 const ADDRESSES_MAX: usize = 100;
@@ -358,7 +358,7 @@ fn explain_outcome(step: usize, outcome: &TaskGradingOutcome) -> Option<Localize
 mod tests {
     use super::*;
     use crate::archived_lessons::read_archived;
-    use crate::learn::progress::{CourseProgress, LessonProgress, RecordedAnswer};
+    use wavetank_lessons::progress::{CourseProgress, LessonProgress, RecordedAnswer};
 
     const TODAY: &str = include_str!("../../../static/lessons/en/figure-8.md");
     const OLD: &str = "figure-8@1ea29002";

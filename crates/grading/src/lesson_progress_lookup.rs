@@ -5,14 +5,14 @@
 //! what the student saw counts in any version.
 
 use super::lesson_path_normalisation::NormalisedLessonPath;
-use crate::i18n::{LocalizedText, all, say};
-use crate::learn::custom_lesson_ids::{OWN, name_of, title_suffix};
-use crate::learn::edits::{CarriedWork, Decisions, StoredWork, is_related};
-use crate::learn::grade::AssignmentGrader;
-use crate::learn::lesson::{Lesson, ShownLesson, parse, unversioned, without_solutions};
-use crate::learn::progress::LessonProgress;
-use crate::learn::released_lessons::{find_first_version, list_former_titles};
-use crate::learn::stored_progress::StoredProgress;
+use wavetank_base::i18n::{LocalizedText, all, say};
+use wavetank_lessons::custom_lesson_ids::{OWN, name_of, title_suffix};
+use wavetank_lessons::edits::{CarriedWork, Decisions, StoredWork, is_related};
+use wavetank_lessons::grade::AssignmentGrader;
+use wavetank_lessons::progress::LessonProgress;
+use wavetank_lessons::released_lessons::{find_first_version, list_former_titles};
+use wavetank_lessons::stored_progress::StoredProgress;
+use wavetank_lessons::{Lesson, ShownLesson, parse, unversioned, without_solutions};
 
 /// The names under which progress in a lesson is stored.
 #[derive(Debug)]

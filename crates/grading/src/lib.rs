@@ -53,7 +53,3 @@ pub use submitter::{LearningPlatform, has_platform_name};
 pub use workbook::workbook;
 pub use zip_reader::{ARCHIVE_MAX, is_zip};
 pub use zip_writer::write_zip;
-
-use wavetank_base::{collections, i18n};
-use wavetank_formats::import;
-use wavetank_learn::learn;

@@ -2,10 +2,10 @@
 
 use super::stage_range::StageRange;
 use super::submitter::{PlatformStudent, Submitter};
-use crate::i18n::{LocalizedText, say};
-use crate::learn::edits::{ItemChange, ItemEdit};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
+use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_lessons::edits::{ItemChange, ItemEdit};
 
 /// What each file of a class has earned in each assignment.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -109,7 +109,8 @@ impl ServerScore {
         let mut notes = Vec::new();
         if !skipped.is_empty() {
             notes.push(
-                say!("grade-server-skipped", stages = crate::i18n::all(skipped.iter().copied())).into(),
+                say!("grade-server-skipped", stages = wavetank_base::i18n::all(skipped.iter().copied()))
+                    .into(),
             );
         }
         notes.extend(failure.map(|(stage, verdict)| say!("grade-server-failed", stage, verdict).into()));

@@ -2,10 +2,10 @@
 
 use super::csv::{self, escape_formula};
 use super::{ClassGrades, GradedFile, LearningPlatform, MarkSheet};
-use crate::i18n::say;
-use crate::learn::grade::{QuizQuestionStatistics, StudentGrade, TaskGradingOutcome};
 use serde::Serialize;
 use std::fmt::Write as _;
+use wavetank_base::i18n::say;
+use wavetank_lessons::grade::{QuizQuestionStatistics, StudentGrade, TaskGradingOutcome};
 
 /// How a report is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Deserialize)]

@@ -1,9 +1,9 @@
 //! The stages of *Write your own* that a code assignment asks for.
 
-use crate::i18n::{LocalizedText, say};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::ops::RangeInclusive;
+use wavetank_base::i18n::{LocalizedText, say};
 
 /// Consecutive stages, counted from 1. Never empty.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

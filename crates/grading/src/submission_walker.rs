@@ -3,8 +3,8 @@
 use super::submission_paths::{SubmissionPath, SubmittedFile, is_archive, name_files};
 use super::submitter::{Submitter, find_submitters, has_platform_name};
 use super::zip_reader::{self, ARCHIVE_MAX, ZipEntry};
-use crate::i18n::{LocalizedText, say};
-use crate::learn::progress::RECORD_MAX;
+use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_lessons::progress::RECORD_MAX;
 
 /// The most files of a class. A student's archive counts as one.
 pub const FILES_MAX: usize = 5000;

@@ -1,9 +1,9 @@
 //! Extracts the source code of students' Raft servers from their files. Nothing here runs it.
 
 use super::mark_sheet::SubmittedCode;
-use crate::i18n::{LocalizedText, say};
-use crate::learn::stored_progress::StoredProgress;
+use wavetank_base::i18n::{LocalizedText, say};
 pub use wavetank_guest::{LANGUAGES, ProgrammingLanguage};
+use wavetank_lessons::stored_progress::StoredProgress;
 
 /// The longest code of a server, in bytes.
 pub const CODE_MAX: usize = 200_000;

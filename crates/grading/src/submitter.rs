@@ -4,9 +4,9 @@
 //! `mod/assign/classes/downloader.php` in Moodle.
 
 use super::submission_paths::is_archive;
-use crate::i18n::{LocalizedText, say};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
+use wavetank_base::i18n::{LocalizedText, say};
 
 /// Moodle names a team's folder like a student's, so only such a word tells them apart.
 const TEAM_WORDS: [&str; 10] =

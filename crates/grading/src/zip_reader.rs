@@ -1,10 +1,10 @@
 //! The files in a zip archive. Nothing is written to a disk, and nothing is unpacked beyond the size that it declares.
 
-use crate::collections::sort_by;
-use crate::i18n::{LocalizedText, say};
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use percent_encoding::{CONTROLS, percent_encode};
 use rawzip::{CompressionMethod, ZipArchive};
+use wavetank_base::collections::sort_by;
+use wavetank_base::i18n::{LocalizedText, say};
 
 /// The size of the largest archive, in bytes.
 pub const ARCHIVE_MAX: u64 = 200_000_000;

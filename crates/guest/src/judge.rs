@@ -19,16 +19,16 @@ mod voter;
 
 pub use flood::explain_flood;
 
-use crate::check::{Property, Violation};
-use crate::i18n::{LocalizedText, LocalizedTextArgument};
 use crate::protocol::field_naming::FieldNaming;
 use crate::protocol::server_step_record::{
     DeclaredExtensions, GuestInput, GuestStep, StepKey, UnansweredRequest,
 };
-use crate::raft::{Index, MessageBody, Payload, ServerId, Term};
 use crate::stages_and_checks::{CheckSubject, FindingSeverity, JudgeCheck, LineFocus, MistakeConsequence};
 use crate::verdict_text::{say, with_hint};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument};
+use wavetank_check::{Property, Violation};
+use wavetank_raft::{Index, MessageBody, Payload, ServerId, Term};
 
 /// A problem found in a server under test.
 #[derive(Clone, Debug, PartialEq, Eq)]

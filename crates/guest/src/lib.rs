@@ -39,12 +39,6 @@ pub use stage_tests::fault_runs::FAULTS_DURATION_US;
 pub use stages_and_checks::{CourseStage, FindingSeverity};
 pub use suite::{GuestTestKind, GuestTestSuite, TestProgressCallback};
 
-use wavetank_base::i18n;
-use wavetank_explain::explain;
-use wavetank_explore as explore;
-use wavetank_raft as raft;
-use wavetank_sim::{check, kv, sim, timeline};
-
 /// The names and contents of the files that `wavetank new python` writes: the starter code and the support
 /// library.
 pub const PYTHON: [(&str, &str); 2] =

@@ -4,13 +4,13 @@
 use crate::cluster::protocol_host::GuestUnderTest;
 use crate::cluster::test_cluster_run::{GuestTestRun, empty_followers};
 use crate::protocol::printed_output::with_mark;
-use crate::raft::{ServerId, ServerSet};
 use crate::report::failure_report::FindingDescription;
-use crate::sim::{Setup, notation};
 use crate::stages_and_checks::CourseStage;
-use crate::timeline::{Recording, RunTimestamp, TimedAction, Timeline, moment};
 use crate::verdict_text::say;
 use serde::{Deserialize, Serialize};
+use wavetank_raft::{ServerId, ServerSet};
+use wavetank_sim::{Setup, notation};
+use wavetank_timeline::{Recording, RunTimestamp, TimedAction, Timeline, moment};
 
 /// The most steps in a live run. Each action replays the whole run, which takes some seconds at this length
 /// in Python.

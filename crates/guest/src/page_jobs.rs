@@ -1,8 +1,6 @@
 //! The test jobs that the page sends to its sandbox, and their replies. Both travel as JSON.
 
-use crate::explain::CaptionText;
 use crate::live_run::{LearnerCodeRunRequest, LearnerCodeRunResult};
-use crate::raft::{Rule, ServerId};
 use crate::replay::step_replay::ShownStep;
 use crate::report::failure_report::{FindingDescription, GuestTestFailure};
 use crate::report::print_samples::{PRINT_SAMPLES_SHOWN, add_samples};
@@ -12,6 +10,8 @@ use crate::suite::{FAULT_RUNS, GuestTestKind, GuestTestSuite};
 use crate::transcript_step::FailureTranscriptStep;
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
+use wavetank_explain::sentences::CaptionText;
+use wavetank_raft::{Rule, ServerId};
 
 /// How many fault runs go into each part when a job is split to run in parallel.
 const FAULT_RUNS_PER_PART: u64 = 10;

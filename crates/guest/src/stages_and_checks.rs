@@ -1,9 +1,9 @@
 //! The stages of the course, and the table of all checks that a server under test can fail.
 
-use crate::i18n::LocalizedText;
-use crate::raft::{Rule, ServerId};
 use crate::verdict_text::say;
 use serde::Serialize;
+use wavetank_base::i18n::LocalizedText;
+use wavetank_raft::{Rule, ServerId};
 
 /// A stage of the course. It passes if its own tests and those of all earlier stages do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, serde::Deserialize)]

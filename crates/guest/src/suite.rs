@@ -2,8 +2,6 @@
 
 use crate::cluster::protocol_host::{FindingTolerance, GuestUnderTest, RunDetail, STEPS_MAX};
 use crate::cluster::test_cluster_run::GuestTestRun;
-use crate::explore::for_seeds;
-use crate::i18n::LocalizedText;
 use crate::judge::GuestTestFinding;
 use crate::live_run::{LearnerCodeRunRequest, LearnerCodeRunResult};
 use crate::program::connection::GuestConnection;
@@ -12,13 +10,11 @@ use crate::program::program_pool::{GuestLauncher, ProgramPool};
 use crate::protocol::codec;
 use crate::protocol::field_naming::FieldNaming;
 use crate::protocol::server_step_record::GuestStep;
-use crate::raft::ServerId;
 use crate::replay::step_replay::ShownStep;
 use crate::report::failure_report::{FindingDescription, FindingListener, GuestTestFailure, count_inputs};
 use crate::report::print_samples::sample_prints;
 use crate::report::situation_coverage::reached_points;
 use crate::report::stage_outcome::{DetectedFailure, StageOutcome, StageOutcomeBuilder, TestRunSummary};
-use crate::sim::Digest;
 use crate::stage_tests::fault_runs::sample_fault_run;
 use crate::stage_tests::fault_script::GuestFaultScript;
 use crate::stage_tests::scenarios::{play_stage_scene, scenarios_of, smallest_scenario};
@@ -33,6 +29,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
+use wavetank_base::i18n::LocalizedText;
+use wavetank_fuzz::for_seeds;
+use wavetank_raft::ServerId;
+use wavetank_sim::Digest;
 
 const RANDOM_STEP_TESTS: u64 = 400;
 /// How many failing random step tests are compared to find the clearest verdict.

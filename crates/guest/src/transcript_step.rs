@@ -1,10 +1,10 @@
 //! One step of a server under test, as a report shows it.
 
-use crate::i18n::LocalizedTextArgument;
-use crate::raft::ServerId;
-use crate::sim::EventId;
 use crate::verdict_text::say;
 use serde::{Deserialize, Serialize};
+use wavetank_base::i18n::LocalizedTextArgument;
+use wavetank_raft::ServerId;
+use wavetank_sim::EventId;
 
 /// One step in the transcript of a failed test: the server's input, its printed output, and what it did.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -1,12 +1,12 @@
 //! Describes the steps of a server under test, for the transcript in a failure report.
 
-use crate::i18n::{LocalizedText, LocalizedTextArgument, all};
 use crate::protocol::codec::excerpt;
 use crate::protocol::field_naming::FieldNaming;
 use crate::protocol::server_step_record::{GuestEffect, GuestInput, GuestMessage, GuestStep, ReportedState};
-use crate::raft::{Index, Log, RoleName, ServerId, TimerRange};
 use crate::verdict_text::{concat_text, in_braces, join_clauses, say};
 use serde_json::Value;
+use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, all};
+use wavetank_raft::{Index, Log, RoleName, ServerId, TimerRange};
 
 /// Figure 2's message fields in its order, by the suffix of the message's type.
 const FIELDS: [(&str, &[&str]); 4] = [

@@ -3,18 +3,18 @@
 //! A [`LocalizedText`] is cheap to build, but formatting it takes a lock and a search. So it is formatted only for a
 //! finding.
 
-use crate::i18n::{LocalizedText, LocalizedTextArgument};
+use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument};
 
 /// Like the usual `say!`, but without thousands separators, so that numbers look as in the learner's own
 /// output.
 macro_rules! say {
-    ($($message:tt)+) => { $crate::verdict_text::ungrouped($crate::i18n::say!($($message)+)) };
+    ($($message:tt)+) => { $crate::verdict_text::ungrouped(wavetank_base::i18n::say!($($message)+)) };
 }
 pub(crate) use say;
 
 /// Joins strings, servers and messages into one text. Unlike `format!`, it leaves the spelling of names open.
 macro_rules! concat_text {
-    ($only:expr $(,)?) => { $crate::i18n::LocalizedTextArgument::from($only) };
+    ($only:expr $(,)?) => { wavetank_base::i18n::LocalizedTextArgument::from($only) };
     ($first:expr, $($rest:tt)+) => { $crate::verdict_text::concat($first, $crate::verdict_text::concat_text!($($rest)+)) };
 }
 pub(crate) use concat_text;

@@ -1,14 +1,14 @@
 //! Parses the JSON arguments of the JavaScript API: setups, actions and seek targets. Setups and actions have
 //! the syntax of a recording, plus shorthands and defaults.
 
-use crate::i18n::{all, say};
-use crate::json::{self, SAFE_MAX, read};
-use crate::raft::Rules;
-use crate::sim::{Action, Seed, Setup, SimOptions};
-use crate::spelling::shortened;
-use crate::timeline::{EVENTS_MAX, RUN_US_MAX, SeekTarget, StartState, TRACE_MAX, Timeline};
 use serde::Deserialize;
 use serde_json::{Map, Value};
+use wavetank_base::i18n::{all, say};
+use wavetank_base::json::{self, SAFE_MAX, read};
+use wavetank_base::spelling::shortened;
+use wavetank_raft::Rules;
+use wavetank_sim::{Action, Seed, Setup, SimOptions};
+use wavetank_timeline::{EVENTS_MAX, RUN_US_MAX, SeekTarget, StartState, TRACE_MAX, Timeline};
 
 /// The default number of servers.
 const SERVERS: u8 = 5;
@@ -169,7 +169,7 @@ pub struct RunArguments {
 
 /// Parses the arguments for a new run: the fields of a recording's `setup`, and `start`. Every field and
 /// option may be omitted. The seed may also be a number, and `start` a state in shorthand
-/// ([`crate::sim::notation`]).
+/// ([`wavetank_sim::notation`]).
 ///
 /// # Errors
 /// When the text is not a valid setup.
@@ -211,7 +211,7 @@ pub fn run_arguments(text: &str) -> Result<RunArguments, String> {
     let servers = asked.servers.unwrap_or(SERVERS);
     let setup = Setup { servers, seed: asked.seed, options, rules_off: asked.rules_off };
     let start = match asked.start {
-        StartState::State(typed) => StartState::State(crate::sim::notation::start_text(&typed)),
+        StartState::State(typed) => StartState::State(wavetank_sim::notation::start_text(&typed)),
         other => other,
     };
 
@@ -254,14 +254,14 @@ fn seed_to_string(asked: Option<&Value>) -> Result<Value, String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::timeline::RunDriver;
     use serde_json::json;
+    use wavetank_timeline::RunDriver;
 
     fn asked_for(short: &str) -> Value {
         let action = action(
             short,
             &SimOptions {
-                raft: crate::raft::Options { heartbeat_us: 70_000, ..Default::default() },
+                raft: wavetank_raft::Options { heartbeat_us: 70_000, ..Default::default() },
                 ..SimOptions::default()
             },
         );

@@ -3,15 +3,15 @@
 
 use super::args;
 use super::unknown_keys::describe_unknown_key;
-use crate::i18n::say;
-use crate::json;
-use crate::sim::{Action, Event, SimOptions};
-use crate::timeline::{Recording, RecordingError, Run, SeekTarget, Timeline};
 use js_sys::{BigInt, Error, JSON, Reflect};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
+use wavetank_base::i18n::say;
+use wavetank_base::json;
+use wavetank_sim::{Action, Event, SimOptions};
+use wavetank_timeline::{Recording, RecordingError, Run, SeekTarget, Timeline};
 
 /// The error codes:
 ///

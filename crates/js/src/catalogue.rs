@@ -5,5 +5,5 @@ use wasm_bindgen::prelude::wasm_bindgen;
 /// Adds the English messages of a Fluent file.
 #[wasm_bindgen(js_name = addWords)]
 pub fn add_words(file: &str) {
-    crate::i18n::add(file);
+    wavetank_base::i18n::add(file);
 }

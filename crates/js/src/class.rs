@@ -6,17 +6,17 @@ use super::bridge::{self, JsResult, bad_recording, error, json, number, plain};
 use super::panic_report::PanicRecording;
 use super::reach;
 use super::script::format_table;
-use crate::check::goal::{Goal, GoalMonitor, GoalParseError};
-use crate::explain::{self, EventDescriptionContext, EventSentence, sentence};
-use crate::i18n::{LocalizedText, say};
-use crate::sim::{Action, Event};
-use crate::timeline::{
+use serde::Serialize;
+use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
+use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_check::goal::{Goal, GoalMonitor, GoalParseError};
+use wavetank_console::{ConsoleOutput, ConsoleShell};
+use wavetank_explain::sentences::{self, EventDescriptionContext, EventSentence, sentence};
+use wavetank_sim::{Action, Event};
+use wavetank_timeline::{
     DigestMark, EVENTS_MAX, RUN_US_MAX, Recording, RecordingError, ReplayMatchStatus, RunDocument, RunDriver,
     RunPosition, RunStateDump, RunTimestamp, SEMANTICS, SeekTarget, Timeline,
 };
-use serde::Serialize;
-use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
-use wavetank_learn::console::{self, ConsoleOutput, ConsoleShell};
 
 /// The maximum duration of a run, in milliseconds.
 const MS_MAX: f64 = (RUN_US_MAX / 1000) as f64;
@@ -67,7 +67,7 @@ impl ReplayDivergenceReport {
             |RunPosition { events, at_us }: RunPosition| JsRunPosition { events, ms: at_us as f64 / 1000.0 };
         let (same_until, by) = places.map(|(same_until, by)| (spot(same_until), spot(by))).unzip();
         Some(ReplayDivergenceReport {
-            sentence: explain::describe_replay_status(status, semantics)?,
+            sentence: sentences::describe_replay_status(status, semantics)?,
             semantics,
             same_until,
             by,
@@ -175,7 +175,7 @@ impl Core {
     pub fn execute(&mut self, line: &JsValue) -> Result<Vec<String>, JsValue> {
         let bad = |why: LocalizedText| error("BAD_ARGUMENT", &why.to_string());
         let line = line.as_string().ok_or_else(|| bad(say!("error-not-a-command")))?;
-        let command = console::parse(&line).map_err(bad)?;
+        let command = wavetank_console::parse(&line).map_err(bad)?;
 
         // Only the first action can start a branch.
         let mut branch = (!self.timeline.is_at_end()).then(|| self.timeline.run().recording());

@@ -1,11 +1,11 @@
 //! Finds a challenge's par for the npm package's command line.
 
 use super::bridge::{JsResult, error, plain};
-use crate::explore::{self, SearchBounds, SearchConfig, SearchStopReason};
-use crate::i18n::say;
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::wasm_bindgen;
-use wavetank_learn::learn::lesson::{Lesson, describe_shortest_known};
+use wavetank_base::i18n::say;
+use wavetank_lessons::{Lesson, describe_shortest_known};
+use wavetank_search::{SearchBounds, SearchConfig, SearchStopReason};
 
 /// The most memory that the search takes, in bytes.
 const BYTES_MAX: u64 = 1 << 30;
@@ -60,12 +60,12 @@ fn search(text: &str, limits: &str) -> Result<ParResult, Box<dyn std::error::Err
         threads: 1,
         ..usual
     };
-    let found = explore::search(&config, |_| true);
+    let found = wavetank_search::search(&config, |_| true);
     let Some(steps) = &found.run else {
         return Ok(ParResult { text: None, is_exhausted: found.ended == SearchStopReason::Exhausted });
     };
 
-    let (_, moves) = explore::replay_as_text(start, &[], config.grain, steps)
+    let (_, moves) = wavetank_search::replay_as_text(start, &[], config.grain, steps)
         .map_err(|why| String::from(say!("error-run-not-repeated", why = why.to_string())))?;
     Ok(ParResult { text: Some(format!("par: {}\n{moves}", steps.len())), is_exhausted: false })
 }

@@ -5,9 +5,9 @@ use js_sys::Function;
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
-use wavetank_formats::import;
-use wavetank_learn::learn::lesson::{self, LessonError, TEXT_MAX, describe_slow_check, parse};
-use wavetank_learn::learn::page_address::check_experiment_address;
+use wavetank_addresses::page_address::check_experiment_address;
+use wavetank_interop::import;
+use wavetank_lessons::{LessonError, TEXT_MAX, describe_slow_check, parse};
 
 /// The result of checking a lesson: its errors, and if it can be read, its metadata and the text to publish.
 #[derive(Default, Serialize)]
@@ -45,7 +45,7 @@ pub fn check_lesson(bytes: &[u8], is_assignment: bool, on_progress: &Function) -
 /// Lists the cluster's state in each step of a lesson.
 #[wasm_bindgen(js_name = describeStates)]
 pub fn describe_states(text: &str) -> String {
-    lesson::describe_states(text)
+    wavetank_lessons::describe_states(text)
 }
 
 /// Returns what is wrong with an experiment's address, if anything is.
@@ -66,7 +66,7 @@ fn checked(
     report: &mut dyn FnMut(u32),
 ) -> Result<LessonValidationResult, Vec<LessonError>> {
     let text = import::text(bytes, TEXT_MAX).map_err(|what| vec![LessonError { line: 1, what }])?;
-    let check = lesson::check_lesson(&text, is_assignment, report);
+    let check = wavetank_lessons::check_lesson(&text, is_assignment, report);
     let result = LessonValidationResult {
         flaws: list_sentences(&check.errors),
         warnings: list_sentences(&check.warnings),

@@ -7,7 +7,7 @@
 //! # Example
 //!
 //! ```
-//! use wavetank_sim::sim::{Action, SimOptions};
+//! use wavetank_sim::{Action, SimOptions};
 //!
 //! let action = wavetank_js::args::action(r#"{ "crash": "S2" }"#, &SimOptions::default());
 //! assert!(matches!(action, Ok(Action::Crash { server }) if server.to_string() == "S2"));
@@ -34,10 +34,3 @@ pub mod reach;
 mod script;
 #[cfg(feature = "js")]
 mod unknown_keys;
-
-use wavetank_base::{i18n, json, spelling};
-use wavetank_explore as explore;
-use wavetank_raft as raft;
-use wavetank_sim::{sim, timeline};
-#[cfg(feature = "npm")]
-use {wavetank_explain::explain, wavetank_sim::check};

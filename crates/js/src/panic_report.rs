@@ -4,12 +4,12 @@
 //! is performed.
 
 use super::bridge::{error, plain};
-use crate::i18n::say;
-use crate::sim::Action;
-use crate::timeline::{Recording, RunTimestamp, TimedAction};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
+use wavetank_base::i18n::say;
+use wavetank_sim::Action;
+use wavetank_timeline::{Recording, RunTimestamp, TimedAction};
 
 thread_local! {
     /// The recording of the run that was changed last.

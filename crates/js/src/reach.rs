@@ -1,17 +1,17 @@
 //! Tells JavaScript programs whether Raft can reach a given cluster state: with a run that leads there, or
 //! the reasons why none can.
 
-use crate::explore::rule_needs::add_unsearched;
-use crate::explore::{
-    self, SearchBoundKind, SearchBounds, SearchConfig, SearchResult, SearchStep, SearchStepGranularity,
+use serde::{Deserialize, Serialize};
+use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_base::spelling::shortened;
+use wavetank_fuzz::rule_needs::add_unsearched;
+use wavetank_raft::Rules;
+use wavetank_search::{
+    SearchBoundKind, SearchBounds, SearchConfig, SearchResult, SearchStep, SearchStepGranularity,
     SearchStopReason, suggest_bounds,
 };
-use crate::i18n::{LocalizedText, say};
-use crate::raft::Rules;
-use crate::sim::notation::{self, ClusterStatePattern};
-use crate::spelling::shortened;
-use crate::timeline::{Recording, Run, StartState};
-use serde::{Deserialize, Serialize};
+use wavetank_sim::notation::{self, ClusterStatePattern};
+use wavetank_timeline::{Recording, Run, StartState};
 
 /// The default limit on the states that a search explores.
 const STATES: u64 = 500_000;
@@ -80,9 +80,10 @@ pub fn reach(state: &str, limits: &str) -> Result<ReachabilityResult, String> {
     })?;
     limits.check(&pattern.filled())?;
 
-    let explore::ReachabilityAnswer { state: states, steps, objections, choices, .. } =
-        explore::check_reachability(&pattern);
-    let start = explore::new_manual_run(states.len() as u8, Rules::ALL_ON).map_err(|why| why.to_string())?;
+    let wavetank_search::ReachabilityAnswer { state: states, steps, objections, choices, .. } =
+        wavetank_search::check_reachability(&pattern);
+    let start =
+        wavetank_search::new_manual_run(states.len() as u8, Rules::ALL_ON).map_err(|why| why.to_string())?;
     let with_choices = |sentence: String| [vec![sentence], sentences(&choices)].concat().join(" ");
     let reached = ReachabilityResult {
         recording: None,
@@ -101,7 +102,7 @@ pub fn reach(state: &str, limits: &str) -> Result<ReachabilityResult, String> {
         Some(search_steps) => (search_steps, say!("goal-run-constructed")),
         None => {
             let search = bounded_search(&states, limits)?;
-            let found = explore::search(&search, |_| true);
+            let found = wavetank_search::search(&search, |_| true);
             let states = found.progress.states;
             match found.run.clone() {
                 Some(search_steps) => (search_steps, say!("goal-run-shortest", states)),
@@ -131,10 +132,13 @@ fn replay_search_steps(
     search_steps: &[SearchStep],
 ) -> Result<(Recording, Vec<String>), String> {
     let mut steps = Vec::new();
-    let run =
-        explore::replay_to_state(start, states, SearchStepGranularity::Gesture, search_steps, |_, step| {
-            steps.push(format!("{step}."))
-        });
+    let run = wavetank_search::replay_to_state(
+        start,
+        states,
+        SearchStepGranularity::Gesture,
+        search_steps,
+        |_, step| steps.push(format!("{step}.")),
+    );
     let run = run.map_err(|why| String::from(say!("error-run-not-repeated", why = why.to_string())))?;
     Ok((run.recording(), steps))
 }
@@ -142,7 +146,7 @@ fn replay_search_steps(
 impl ReachabilitySearchLimits {
     /// Checks that the limits are in range and allow the target state, even if no search will be needed.
     fn check(self, states: &[notation::ServerShorthand]) -> Result<(), String> {
-        let (term, log) = explore::extent(states);
+        let (term, log) = wavetank_search::extent(states);
         let asked = [
             ("terms", self.terms, term, HIGHEST),
             ("logs", self.logs, log, HIGHEST),
@@ -161,7 +165,7 @@ fn bounded_search(
     states: &[notation::ServerShorthand],
     limits: ReachabilitySearchLimits,
 ) -> Result<SearchConfig, String> {
-    let search = explore::search_for(states, SearchStepGranularity::Gesture)
+    let search = wavetank_search::search_for(states, SearchStepGranularity::Gesture)
         .map_err(|why| String::from(say!("error-state-not-searchable", why)))?;
     let usual = search.bounds;
     let bounds = SearchBounds {
@@ -203,7 +207,7 @@ fn format_suggested_limits(within: &SearchConfig, found: &SearchResult) -> Optio
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::raft::ServerId;
+    use wavetank_raft::ServerId;
 
     #[test]
     fn a_search_that_runs_out_of_memory_says_how_much_it_had() {
@@ -212,13 +216,13 @@ mod tests {
             bytes_max: 1 << 20,
             ..bounded_search(&states, ReachabilitySearchLimits::default()).unwrap()
         };
-        let why = not_found(&search, &explore::search(&search, |_| true)).to_string();
+        let why = not_found(&search, &wavetank_search::search(&search, |_| true)).to_string();
         assert!(why.replace('\u{a0}', " ").contains("Then the search ran out of memory (1 MiB, "), "{why}");
     }
 
     #[test]
     fn a_search_step_that_cannot_be_replayed_is_reported_as_a_bug() {
-        let start = explore::new_manual_run(3, Rules::ALL_ON).unwrap();
+        let start = wavetank_search::new_manual_run(3, Rules::ALL_ON).unwrap();
         // A follower has no heartbeat timer.
         let why =
             replay_search_steps(start, &[], &[SearchStep::Beat(ServerId::new(1).unwrap())]).unwrap_err();

@@ -1,14 +1,14 @@
 //! Plays a file of commands for the npm package's command line.
 
 use super::bridge::{JsResult, error, plain};
-use crate::sim::options::presets::{describe_model, list_names};
-use crate::timeline::Run;
 use js_sys::Reflect;
 use serde::Serialize;
 use wasm_bindgen::prelude::wasm_bindgen;
-use wavetank_learn::learn::lesson::scenario::Scenario;
-use wavetank_learn::learn::run_report::{self, ClusterFlags, RunResultJson, Story};
-use wavetank_learn::learn::what_if::tell_verdict;
+use wavetank_scripts::run_report::{self, ClusterFlags, RunResultJson, Story};
+use wavetank_scripts::scenario::Scenario;
+use wavetank_scripts::what_if::tell_verdict;
+use wavetank_sim::options::presets::{describe_model, list_names};
+use wavetank_timeline::Run;
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]

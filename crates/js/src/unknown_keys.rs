@@ -4,9 +4,9 @@
 //! `tests/npm/unknown_keys.test.mjs` checks that on actions and options. `serde_ignored` would need no
 //! list of names, but would compile each deserialiser into the page a second time.
 
-use crate::i18n::say;
-use crate::spelling::shortened;
 use serde_json::Value;
+use wavetank_base::i18n::say;
+use wavetank_base::spelling::shortened;
 
 /// The fields of options and actions that hold a range.
 const RANGES: [&str; 3] = ["election", "fsync", "latency"];

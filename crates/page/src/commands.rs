@@ -49,10 +49,10 @@ use crate::state::page_state::PageStateChange;
 use crate::state::run_store::{NoticeKind, RunStore, SelectedItem, sides};
 use lesson_restrictions::is_offered;
 use wavetank_base::i18n::{LocalizedText, all as list, say};
-use wavetank_learn::learn::lesson::TOOLS;
+use wavetank_lessons::TOOLS;
 use wavetank_raft::ServerId;
-use wavetank_sim::sim::sites::parse_site_letter;
-use wavetank_sim::sim::{Action, PacketName, World};
+use wavetank_sim::sites::parse_site_letter;
+use wavetank_sim::{Action, PacketName, World};
 
 /// How many characters of an unknown command an error message quotes.
 const QUOTED_COMMAND_MAX: usize = 40;
@@ -490,7 +490,7 @@ fn parse_server(context: &CommandContext, name: &str, word: Option<&str>) -> Res
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wavetank_learn::console::COMMANDS;
+    use wavetank_console::COMMANDS;
 
     #[test]
     fn every_command_has_a_name_of_its_own() {

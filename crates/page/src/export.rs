@@ -25,8 +25,8 @@ use settings::{ExportColourScheme, ExportSettings, ExportSubject, ImageFormat};
 use standalone_svg::{PictureExportOptions, StandaloneSvg};
 use text_export_job::ExportJobSlot;
 use wavetank_base::i18n::{LocalizedTextArgument, all, say};
-use wavetank_formats::export;
-use wavetank_sim::timeline::Recording;
+use wavetank_interop::export;
+use wavetank_timeline::Recording;
 use web_sys::{Blob, Element};
 use yew::Callback;
 

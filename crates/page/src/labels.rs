@@ -6,10 +6,10 @@ use wavetank_raft::{
     AppendOutcome, Configuration, Message, MessageBody, Payload, ReadMode, RoleName, ServerSet,
     SnapshotOutcome, Term,
 };
+use wavetank_sim::guest_values;
 use wavetank_sim::kv::{KvCommand, Op};
-use wavetank_sim::sim::guest_values;
-use wavetank_sim::sim::options::EnumOption;
-use wavetank_sim::sim::{
+use wavetank_sim::options::EnumOption;
+use wavetank_sim::{
     ClientReply, PacketContent, PeriodicFaultSchedule, RequestOutcome, ScheduledFaultKind, Server, World,
 };
 
@@ -406,7 +406,7 @@ mod tests {
     #[test]
     fn a_no_op_is_named_and_a_placeholder_is_not() {
         let of = |client, op| Payload::Command(KvCommand { client, serial: 0, session: false, op }.encode());
-        let placeholder = wavetank_sim::sim::notation::entry(Term(2), wavetank_raft::Index(3)).payload;
+        let placeholder = wavetank_sim::notation::entry(Term(2), wavetank_raft::Index(3)).payload;
         let typed = of(1, Op::Submit { text: "2.3".into() });
         let payloads = [Payload::Noop, placeholder, typed, of(0, Op::put("x", "1"))];
         assert_eq!(payloads.each_ref().map(command_text), ["no-op", "", "2.3", "x = 1"]);

@@ -4,9 +4,9 @@
 //! configurations always overlap, so two disjoint groups can't each elect a leader in the same term.
 
 use super::types::{ServerId, ServerSet};
-use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
 use serde::{Deserialize, Serialize};
 use std::fmt;
+use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, say};
 
 /// The members of the cluster, and which of them vote.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]

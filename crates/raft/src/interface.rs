@@ -7,10 +7,10 @@ use super::options::TimerRange;
 use super::persistence::DiskWrite;
 use super::snapshots::Snapshot;
 use super::types::{Index, ReadId, ReadMode, ServerId, Term, Timer, WriteToken};
-use crate::i18n::{LocalizedText, say};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::sync::Arc;
+use wavetank_base::i18n::{LocalizedText, say};
 
 /// An event for a server to handle in one step.
 #[derive(Clone, Debug, PartialEq, Eq)]

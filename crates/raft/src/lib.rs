@@ -98,5 +98,3 @@ pub use snapshots::Snapshot;
 pub use types::{
     HeartbeatRound, Index, MAX_SERVERS, ReadId, ReadMode, ServerId, ServerSet, Term, Timer, WriteToken,
 };
-
-use wavetank_base::{i18n, spelling};

@@ -7,9 +7,9 @@
 
 use super::config::Configuration;
 use super::types::{HeartbeatRound, Index, ServerId, ServerSet, Term, WriteToken};
-use crate::i18n::{LocalizedText, say};
-use crate::spelling::suggest;
 use serde::{Deserialize, Serialize};
+use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_base::spelling::suggest;
 
 macro_rules! rules {
     ($($(#[doc = $doc:literal])+ $rule:ident = $name:literal, $section:literal;)+) => {

@@ -1,9 +1,9 @@
 //! The protocol's basic types: terms, indexes, server IDs and their sets, timers, and IDs of writes and
 //! reads.
 
-use crate::i18n::{self, LocalizedTextArgument, say};
 use serde::{Deserialize, Serialize};
 use std::fmt;
+use wavetank_base::i18n::{self, LocalizedTextArgument, say};
 
 /// The most servers a cluster can have. Server numbers run from 1 to this.
 pub const MAX_SERVERS: u8 = 9;

@@ -1,33 +1,57 @@
-//! A Raft cluster in virtual time. [`sim`] has the network, disks, servers and clients, [`kv`] the replicated store, [`check`]
-//! the properties that must hold, and [`timeline`] the recording and replay of runs.
+//! The simulated world: virtual time, a network, disks, servers and clients. It does not depend on the
+//! checker or the page.
 //!
-//! ```
-//! use wavetank_sim::{kv::Op, sim::Action, sim::Setup, timeline::Run};
-//!
-//! let mut run = Run::new(&Setup::new(3, 1)).expect("three servers, seed 1");
-//! run.act(Action::submit(Op::put("x", "1"))).expect("the client is free");
-//! run.run_until(2_000_000);
-//! assert!(run.world().servers().iter().all(|server| server.store.get("x") == Some("1")));
-//!
-//! let leader = run.world().leader().expect("a leader is elected").node.id();
-//! run.act(Action::crash(leader)).expect("it is up");
-//! run.act(Action::restart(leader)).expect("it is down");
-//! run.act(Action::submit(Op::get("x"))).expect("the client is free");
-//! run.run_until(4_000_000);
-//! let read = run.world().clients()[0].finished.back().expect("the read has ended");
-//! assert_eq!(read.op, Op::Get { key: "x".into() });
-//!
-//! let replay = Run::replay(&run.recording()).expect("its own recording is valid");
-//! assert_eq!(replay.digest(), run.digest());
-//! ```
+//! **The world depends on nothing but its setup and the actions done to it.** Time is a number of
+//! microseconds, events happen in a fixed order ([`World::step`]), and every random value is a hash of the
+//! seed and a key ([`sample()`]).
 
 // The unit tests are native. Only `tests/browser` runs in WebAssembly.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
-pub mod check;
+mod action;
+pub mod chaos;
+pub(crate) mod client;
+mod disk;
+mod event;
+mod fault_schedule;
+pub mod guest_values;
+mod ids;
+mod initial_disk;
 pub mod kv;
-pub mod sim;
-pub mod timeline;
+mod link_failure_presets;
+mod network;
+pub mod notation;
+pub mod options;
+mod packet_content;
+mod range_checks;
+mod rng;
+mod scheduled_fault_kinds;
+mod server;
+mod setup;
+mod site_layout;
+pub mod sites;
+mod workload;
+mod world;
 
-use wavetank_base::{collections, file_type, i18n, spelling};
-use wavetank_raft as raft;
+pub use action::{Action, ActionRefusal, CLOCK_PPM_MAX, CLOCK_PPM_MIN};
+pub use client::{ActiveRequest, Client, QUEUE_MAX, QueuedRequest};
+pub use disk::{Disk, PendingWrite};
+pub use event::{
+    Digest, Event, EventId, EventKind, ExecutedSessionCommand, FinishedRequest, GuardList, RequestOutcome,
+    SentPackets, ServerImplementationKind, ServerStateChange, ServerSummary, StepFactsForChecker,
+    vote_refused,
+};
+pub use fault_schedule::{FaultSchedules, PeriodicFaultSchedule, ScheduledRecovery};
+pub use ids::{ClientId, Endpoint, PacketName};
+pub use initial_disk::Bootstrap;
+pub use link_failure_presets::{CutLinks, LinkPreset, LinkPresetServers};
+pub use network::{Network, Packet, cuts_between};
+pub use options::{NetworkLinkOptions, SimOptions};
+pub use packet_content::{ClientReply, DropReason, PacketContent};
+pub use range_checks::SPAN_US_MAX;
+pub use rng::{DistributionShape, RandomSamplePurpose, Seed, happens, sample, within};
+pub use scheduled_fault_kinds::ScheduledFaultKind;
+pub use server::{MessageAwaitingWrite, PendingClientRead, ProposedRequest, RunningTimer, Server};
+pub use setup::Setup;
+pub use workload::{BACKGROUND_MAX, Workload};
+pub use world::{DynEventSink, EventSink, World, WorldObserver, guest_server_interface};

@@ -1,7 +1,7 @@
 //! Tests what captions and *Why?* say of stalled disks, lost messages, and messages that outlive their sender.
 
 use wavetank::explain::{EventDescriptionContext, sentence};
-use wavetank::learn::lesson::scenario::play;
+use wavetank::learn::scenario::play;
 use wavetank::raft::Index;
 use wavetank::sim::Setup;
 use wavetank::story::{Advice, CaptionScope, Narrator, advise, caption, story};

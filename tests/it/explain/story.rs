@@ -3,7 +3,7 @@
 use crate::common::seeds;
 use crate::common::{s, server};
 use wavetank::kv::KvOutput;
-use wavetank::learn::lesson::scenario::play;
+use wavetank::learn::scenario::play;
 use wavetank::sim::{ClientId, RequestOutcome, Setup};
 use wavetank::story::{Advice, CaptionScope, Narrator, advise, caption, story};
 use wavetank::timeline::{Run, SeekTarget, Timeline};

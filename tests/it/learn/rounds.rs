@@ -1,8 +1,8 @@
 //! `elect`, `replicate`, `retry`, `deliver` with a kind, `drop all` and `expect`.
 
 use wavetank::console::{ConsoleOutput, ConsoleShell};
-use wavetank::learn::lesson::scenario::{Scenario, play};
 use wavetank::learn::lesson::{judge, parse};
+use wavetank::learn::scenario::{Scenario, play};
 use wavetank::sim::Setup;
 use wavetank::timeline::Run;
 

@@ -2,8 +2,8 @@
 
 use wavetank::console::{ClientRequest, Command, ConsoleOutput, ConsoleShell, FieldLine, ServerRef, parse};
 use wavetank::kv::Op;
-use wavetank::learn::lesson::scenario::{Scenario, play};
 use wavetank::learn::lesson::{self, check_lesson, judge};
+use wavetank::learn::scenario::{Scenario, play};
 use wavetank::learn::what_if::Transcript;
 use wavetank::sim::{Action, Setup};
 use wavetank::timeline::Run;

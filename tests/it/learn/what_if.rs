@@ -4,7 +4,7 @@ use crate::common::seeds;
 use rand::rngs::Xoshiro256PlusPlus as Random;
 use rand::{RngExt, SeedableRng};
 use wavetank::console::ConsoleShell;
-use wavetank::learn::lesson::scenario;
+use wavetank::learn::scenario;
 use wavetank::learn::what_if::{LINES_MAX, LineStatus, ScriptOutlook, Transcript, editing, moves, start};
 use wavetank::raft::{RoleName, ServerId};
 use wavetank::sim::{Action, Setup};
@@ -135,10 +135,9 @@ fn a_line_tells_what_happens_even_if_it_has_happened_before() {
         played.lines.iter().find(|it| it.text == line).unwrap().words.join(" ")
     };
     let tie =
-        outcome(include_str!("../../../crates/learn/src/learn/examples/tied-vote.txt"), "until term(S3) = 3");
+        outcome(include_str!("../../../crates/examples/src/scripts/tied-vote.txt"), "until term(S3) = 3");
     assert!(tie.contains("S3 times out again and becomes a candidate in term 3"), "{tie}");
-    let read =
-        outcome(include_str!("../../../crates/learn/src/learn/examples/outdated-read.txt"), "wait 40ms");
+    let read = outcome(include_str!("../../../crates/examples/src/scripts/outdated-read.txt"), "wait 40ms");
     assert!(read.contains("which is stale"), "{read}");
 }
 

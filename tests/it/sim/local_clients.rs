@@ -2,7 +2,7 @@
 
 use crate::common::{act, crash, groups, put, s, server, until, wait};
 use wavetank::kv::{KvOutput, Op};
-use wavetank::learn::lesson::scenario::play;
+use wavetank::learn::scenario::play;
 use wavetank::raft::ReadMode;
 use wavetank::sim::{Action, ClientId, FinishedRequest, RequestOutcome, Setup};
 use wavetank::timeline::{Run, RunDocument};

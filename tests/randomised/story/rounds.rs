@@ -6,7 +6,7 @@ use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
 use std::collections::BTreeSet;
 use wavetank::explain::{EventDescriptionContext, sentence};
-use wavetank::learn::lesson::scenario::{self, Scenario, ToldRound};
+use wavetank::learn::scenario::{self, Scenario, ToldRound};
 use wavetank::raft::{Node, RoleName, Timer};
 use wavetank::sim::{Action, EventId, EventKind, Setup};
 use wavetank::timeline::Run;

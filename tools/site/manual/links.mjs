@@ -6,7 +6,7 @@ import { posix } from "node:path";
 /** The chapters that docs/SUMMARY.md does not list. */
 export const APPENDICES = [
   { file: "README.md", name: "about", title: "About Wavetank" },
-  { file: "crates/sim/src/check/README.md", name: "properties", title: "The checks" },
+  { file: "crates/check/README.md", name: "properties", title: "The checks" },
   { file: "CHANGELOG.md", name: "changelog", title: "Changelog" },
   { file: "docs/SUMMARY.md", name: "contents", title: "All pages" },
 ];

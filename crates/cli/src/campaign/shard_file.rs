@@ -13,11 +13,11 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::Path;
-use wavetank_explore::{FuzzExampleRun, FuzzFeatureSet, FuzzReport, HealingMode, ViolationFingerprint};
+use wavetank_fuzz::{FuzzExampleRun, FuzzFeatureSet, FuzzReport, HealingMode, ViolationFingerprint};
 use wavetank_guest::GuestTestFailure;
 use wavetank_raft::{Rule, Rules};
-use wavetank_sim::sim::Seed;
-use wavetank_sim::timeline::{Recording, RunDocument};
+use wavetank_sim::Seed;
+use wavetank_timeline::{Recording, RunDocument};
 
 const FORMAT: &str = "wavetank-shard";
 const VERSION: u32 = 1;

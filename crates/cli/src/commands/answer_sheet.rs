@@ -7,8 +7,8 @@ use crate::terminal::print_report;
 use clap::Args;
 use serde::Serialize;
 use std::fmt::Write as _;
-use wavetank_explore::sheet::AnswerSheet;
-use wavetank_sim::sim::notation::ClusterStatePattern;
+use wavetank_search::sheet::AnswerSheet;
+use wavetank_sim::notation::ClusterStatePattern;
 
 #[derive(Args)]
 pub struct AnswerSheetArgs {

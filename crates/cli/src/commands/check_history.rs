@@ -12,13 +12,13 @@ use crate::terminal::StyledTerminalText;
 use clap::Args;
 use serde::Serialize;
 use wavetank_base::i18n::say;
-use wavetank_explain::layout::history::HistoryChart;
-use wavetank_formats::import::history::{ImportedHistory, read_from};
-use wavetank_formats::import::printable;
-use wavetank_sim::check::linearizability::{
+use wavetank_check::linearizability::{
     LinearizabilityFailure, LinearizabilityLimits, LinearizabilityReport, LinearizabilityStopReason,
     LinearizabilityVerdict, judge,
 };
+use wavetank_explain::layout::history::HistoryChart;
+use wavetank_interop::import::history::{ImportedHistory, read_from};
+use wavetank_interop::import::printable;
 
 #[derive(Args)]
 pub struct CheckHistoryArgs {

@@ -14,10 +14,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use wavetank_explore::{ENDING_US, FAULT_DURATION_US};
-use wavetank_learn::learn::broken_rules;
+use wavetank_check::Property;
+use wavetank_examples::broken_rules;
+use wavetank_fuzz::{ENDING_US, FAULT_DURATION_US};
 use wavetank_raft::Rule;
-use wavetank_sim::check::Property;
 
 #[derive(Args)]
 pub struct BugDetectionTimeArgs {

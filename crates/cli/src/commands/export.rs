@@ -12,9 +12,9 @@ use clap::Args;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use std::io;
 use wavetank_base::i18n::LocalizedTextArgument;
-use wavetank_formats::export::{EventReplayError, ExportFormat, ReplayListener, ReplayedEvent, replay_into};
-use wavetank_sim::sim::World;
-use wavetank_sim::timeline::Recording;
+use wavetank_interop::export::{EventReplayError, ExportFormat, ReplayListener, ReplayedEvent, replay_into};
+use wavetank_sim::World;
+use wavetank_timeline::Recording;
 
 #[derive(Args)]
 pub struct ExportArgs {

@@ -27,11 +27,11 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::time::Instant;
 use wavetank_base::i18n::all;
-use wavetank_explore::{ENDING_US, EventCounts, FuzzConfig, FuzzFeatureSet, FuzzReport, fuzz_seeds};
+use wavetank_check::{Property, Violation};
+use wavetank_fuzz::{ENDING_US, EventCounts, FuzzConfig, FuzzFeatureSet, FuzzReport, fuzz_seeds};
 use wavetank_raft::{Rule, Rules};
-use wavetank_sim::check::{Property, Violation};
-use wavetank_sim::sim::SimOptions;
-use wavetank_sim::timeline::{RUN_US_MAX, SEMANTICS};
+use wavetank_sim::SimOptions;
+use wavetank_timeline::{RUN_US_MAX, SEMANTICS};
 
 /// Printed beside seeds, which give the same runs only within one version.
 const VERSION: &str = env!("CARGO_PKG_VERSION");
@@ -213,7 +213,7 @@ struct FuzzResultJson<'a> {
     seeds: [String; 2],
     plan: FuzzFeatureSet,
     length_us: u64,
-    ending: wavetank_explore::HealingMode,
+    ending: wavetank_fuzz::HealingMode,
     servers: Option<u8>,
     off: Rules,
     /// The rules that were off, but that no run broke.

@@ -15,8 +15,8 @@ use wavetank_grading::{
     ARCHIVE_MAX, ClassGrades, CourseGrader, FILES_MAX, FileReadResult, GradeReport, GradeReportFormat,
     OUTLINE_FILE, SubmittedFile, workbook,
 };
-use wavetank_learn::learn::edits::{DECISIONS_FILE, Decisions};
-use wavetank_learn::learn::lesson::TEXT_MAX;
+use wavetank_lessons::TEXT_MAX;
+use wavetank_lessons::edits::{DECISIONS_FILE, Decisions};
 
 #[derive(Args)]
 #[command(after_help = HELP_NOTES)]

@@ -9,7 +9,7 @@ use crate::progress::ProgressLine;
 use crate::shared_arguments::search_limits::{SearchLimitArgs, search_outcome, search_with_progress};
 use crate::terminal::{StyledTerminalText, print_diagnostic, print_report};
 use clap::{Args, Subcommand};
-use wavetank_learn::learn::lesson::{
+use wavetank_lessons::{
     LessonCheck, LessonError, check_lesson, describe_shortest_known, describe_slow_check, describe_states,
     parse, without_solutions,
 };

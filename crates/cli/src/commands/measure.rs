@@ -11,7 +11,7 @@ use crate::terminal::StyledTerminalText;
 use clap::{Args, ValueEnum};
 use serde::Serialize;
 use serde_json::Number;
-use wavetank_explore::measure::{
+use wavetank_experiments::{
     Experiment, ExperimentResults, PercentileStatistic, ResultFocus, SettingTrialResults, SweepCoverage,
     SweepResults, TrialDistribution, parameter_help, preset_names,
 };

@@ -24,13 +24,13 @@ use std::fs;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
-use wavetank_explain::explain::EventCategory;
-use wavetank_explore::{
+use wavetank_explain::sentences::EventCategory;
+use wavetank_fuzz::{
     ShrinkError, ShrinkResult, SoughtViolationOrGoal, ViolationFingerprint, for_seeds, shrink,
 };
 use wavetank_guest::GuestTestFailure;
-use wavetank_sim::sim::Seed;
-use wavetank_sim::timeline::{Recording, RunDocument};
+use wavetank_sim::Seed;
+use wavetank_timeline::{Recording, RunDocument};
 
 #[derive(Args)]
 #[command(after_help = HELP_NOTES)]

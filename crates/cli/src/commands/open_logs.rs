@@ -13,14 +13,14 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use wavetank_base::i18n::all;
-use wavetank_formats::import::cluster_log::{ImportedClusterLog, ImportedLeader};
-use wavetank_formats::import::view::{self, title};
-use wavetank_formats::import::{
+use wavetank_check::goal::Goal;
+use wavetank_interop::import::cluster_log::{ImportedClusterLog, ImportedLeader};
+use wavetank_interop::import::view::{self, title};
+use wavetank_interop::import::{
     ImportedKeyEvent, ImportedLogCheckResult, ImportedServerState, LogGoalSearchResult, LogPropertyVerdict,
     ParsedLogFile, StreamingLogImporter, final_states, find_goal, first_and_last_key_events,
     has_server_remarks, judge, merge_files, notes, nothing_read,
 };
-use wavetank_sim::check::goal::Goal;
 
 #[derive(Args)]
 pub struct OpenLogsArgs {

@@ -13,14 +13,14 @@ use crate::state_argument::{read_state, refuse_state};
 use crate::terminal::{StyledTerminalText, print_diagnostic};
 use clap::Args;
 use serde::Serialize;
-use wavetank_explore::{
+use wavetank_raft::Rules;
+use wavetank_scripts::run_report::format_objections;
+use wavetank_search::{
     ReachabilityAnswer, SearchConfig, SearchResult, SearchStep, SearchStepGranularity, SearchStopReason,
     crashed, extent, new_manual_run, search_for,
 };
-use wavetank_learn::learn::run_report::format_objections;
-use wavetank_raft::Rules;
-use wavetank_sim::sim::notation::{ClusterStatePattern, ServerShorthand};
-use wavetank_sim::timeline::Recording;
+use wavetank_sim::notation::{ClusterStatePattern, ServerShorthand};
+use wavetank_timeline::Recording;
 
 #[derive(Args)]
 pub struct ReachStateArgs {
@@ -61,7 +61,7 @@ pub fn reach(mut arguments: ReachStateArgs) -> CliResult {
     // A rule that is off may make up for the missing servers.
     pattern.may_be_part &= rules == Rules::ALL_ON;
 
-    let known = wavetank_explore::check_reachability(&pattern);
+    let known = wavetank_search::check_reachability(&pattern);
     if !known.objections.is_empty() && rules == Rules::ALL_ON {
         print_result(
             arguments,

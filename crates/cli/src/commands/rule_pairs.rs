@@ -12,13 +12,13 @@ use crate::terminal::print_diagnostic;
 use clap::Args;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use wavetank_explore::rule_pair_interactions::{
+use wavetank_examples::rule_pairs_report::document;
+use wavetank_raft::Rules;
+use wavetank_search::rule_pair_interactions::{
     InterdependentRulePair, RulePairSearchResult, SERVERS, extents, plan_search, rows, rule_sets, run_of,
     search_without,
 };
-use wavetank_explore::{SearchConfig, SearchStepGranularity, new_manual_run, replay};
-use wavetank_learn::learn::rule_pairs_report::document;
-use wavetank_raft::Rules;
+use wavetank_search::{SearchConfig, SearchStepGranularity, new_manual_run, replay};
 
 #[derive(Args)]
 pub struct RulePairsArgs {
@@ -49,7 +49,7 @@ pub fn search_rule_pairs(arguments: &RulePairsArgs) -> CliResult {
 
     let goal = "violated"
         .parse()
-        .map_err(|why: wavetank_sim::check::goal::GoalParseError| CliError::Message(why.to_string()))?;
+        .map_err(|why: wavetank_check::goal::GoalParseError| CliError::Message(why.to_string()))?;
     let search = SearchConfig {
         threads: thread_count(arguments.threads),
         bytes_max: arguments.memory,
@@ -84,7 +84,7 @@ fn read_facts(path: &InputFile) -> Result<Vec<RulePairSearchResult>, CliError> {
         Err(why) if why.kind() == std::io::ErrorKind::NotFound => return Ok(Vec::new()),
         bytes => bytes.map_err(|why| read_error(path, &why))?,
     };
-    let text = wavetank_formats::import::text(&bytes, usize::MAX).map_err(|why| file_error(path, why))?;
+    let text = wavetank_interop::import::text(&bytes, usize::MAX).map_err(|why| file_error(path, why))?;
     let fact = |(number, line): (usize, &str)| {
         serde_json::from_str(line).map_err(|why| file_error(path, format!("line {}: {why}.", number + 1)))
     };

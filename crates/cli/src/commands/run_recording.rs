@@ -17,17 +17,17 @@ use source::{ClusterArgs, RunSource};
 use std::fmt::Write as _;
 use std::io;
 use wavetank_base::i18n::LocalizedTextArgument;
-use wavetank_explain::explain::{EventDescriptionContext, sentence};
-use wavetank_formats::export::trace::TraceExporter;
-use wavetank_formats::export::{
+use wavetank_check::Violation;
+use wavetank_explain::sentences::{EventDescriptionContext, sentence};
+use wavetank_interop::export::trace::TraceExporter;
+use wavetank_interop::export::{
     EventReplayError, ReplayFinalState, ReplayListener, ReplayedEvent, replay_into,
 };
-use wavetank_learn::learn::run_report::{self, RunResultJson, ScriptFailure, Story};
-use wavetank_learn::learn::what_if::tell_verdict;
-use wavetank_sim::check::Violation;
-use wavetank_sim::sim::options::presets::describe_model;
-use wavetank_sim::sim::{Event, World};
-use wavetank_sim::timeline::{Recording, Run};
+use wavetank_scripts::run_report::{self, RunResultJson, ScriptFailure, Story};
+use wavetank_scripts::what_if::tell_verdict;
+use wavetank_sim::options::presets::describe_model;
+use wavetank_sim::{Event, World};
+use wavetank_timeline::{Recording, Run};
 
 #[derive(Args)]
 #[command(mut_arg("file", |file| file.help(FILE_HELP)))]

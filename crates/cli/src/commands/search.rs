@@ -18,15 +18,15 @@ use crate::unreachable_state::warn_if_unreachable;
 use clap::Args;
 use serde::Serialize;
 use std::fmt::Write as _;
-use wavetank_explore::{
+use wavetank_check::goal::Goal;
+use wavetank_scripts::run_report::{ViolationJson, violations_to_json};
+use wavetank_search::{
     ModelState, SearchBounds, SearchConfig, SearchResult, SearchStep, SearchStepGranularity,
     SearchStopReason, bring_to_rest, new_manual_run, replay_as_text,
 };
-use wavetank_learn::learn::run_report::{ViolationJson, violations_to_json};
-use wavetank_sim::check::goal::Goal;
-use wavetank_sim::sim::Setup;
-use wavetank_sim::sim::notation::{self, ClusterStatePattern, ServerShorthand};
-use wavetank_sim::timeline::{Recording, Run, StartState};
+use wavetank_sim::Setup;
+use wavetank_sim::notation::{self, ClusterStatePattern, ServerShorthand};
+use wavetank_timeline::{Recording, Run, StartState};
 
 #[derive(Args)]
 pub struct SearchArgs {

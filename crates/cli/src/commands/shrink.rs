@@ -14,11 +14,11 @@ use crate::terminal::{StyledTerminalText, print_diagnostic, print_report};
 use clap::Args;
 use serde::Serialize;
 use wavetank_base::i18n::LocalizedTextArgument;
-use wavetank_explore::{ShrinkError, SoughtViolationOrGoal, shrink};
-use wavetank_learn::learn::run_report::{ViolationJson, violations_to_json};
-use wavetank_sim::check::Property;
-use wavetank_sim::check::goal::Goal;
-use wavetank_sim::timeline::Recording;
+use wavetank_check::Property;
+use wavetank_check::goal::Goal;
+use wavetank_fuzz::{ShrinkError, SoughtViolationOrGoal, shrink};
+use wavetank_scripts::run_report::{ViolationJson, violations_to_json};
+use wavetank_timeline::Recording;
 
 #[derive(Args)]
 pub struct ShrinkArgs {

@@ -7,13 +7,13 @@ use crate::output_file::{OutputFile, print_beside};
 use crate::terminal::{StyledTerminalText, print_diagnostic};
 use clap::Args;
 use std::path::Path;
-use wavetank_explain::explain;
-use wavetank_explore::rule_needs::RuleNeed;
+use wavetank_explain::sentences;
+use wavetank_fuzz::rule_needs::RuleNeed;
 use wavetank_raft::{Rule, Rules};
-use wavetank_sim::sim::Action;
-use wavetank_sim::timeline::link::{LinkError, is_link};
-use wavetank_sim::timeline::saved_run_list::runs_in;
-use wavetank_sim::timeline::{
+use wavetank_sim::Action;
+use wavetank_timeline::link::{LinkError, is_link};
+use wavetank_timeline::saved_run_list::runs_in;
+use wavetank_timeline::{
     BranchData, DOCUMENT, DocumentError, FORMAT, Recording, RecordingError, RunDocument, RunTimestamp,
     SEMANTICS, TEXT_MAX,
 };
@@ -142,7 +142,7 @@ fn warn_of_older_semantics(name: &Path, branch: &BranchData) -> Result<(), CliEr
     if made_by < SEMANTICS {
         let status =
             branch.replay_status().map_err(|why| file_error(name, describe_recording_error(&why)))?;
-        if let Some(sentence) = explain::describe_replay_status(status, made_by) {
+        if let Some(sentence) = sentences::describe_replay_status(status, made_by) {
             print_diagnostic(&format!("{}: {sentence}", name.display()));
         }
     }

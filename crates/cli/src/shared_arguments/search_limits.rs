@@ -8,12 +8,12 @@ use crate::progress::ProgressLine;
 use crate::shared_arguments::value_parsers::{parse_size, thread_count};
 use clap::{Args, ValueEnum};
 use wavetank_base::i18n::all;
-use wavetank_explore::rule_needs::list_unsearched;
-use wavetank_explore::{
+use wavetank_fuzz::rule_needs::list_unsearched;
+use wavetank_raft::{Rule, Rules};
+use wavetank_search::{
     SearchBoundKind, SearchBounds, SearchConfig, SearchResult, SearchStepGranularity as Step,
     SearchStopReason, search, suggest_bounds,
 };
-use wavetank_raft::{Rule, Rules};
 
 #[derive(Args)]
 pub struct SearchLimitArgs {

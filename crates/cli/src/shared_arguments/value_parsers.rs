@@ -5,9 +5,9 @@ use clap::builder::{PathBufValueParser, TypedValueParser};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
-use wavetank_sim::check::goal::{Goal, GoalParseError};
-use wavetank_sim::sim::options::durations::{DurationError, TypedDuration, scale_decimal, split_unit};
-use wavetank_sim::timeline::RUN_US_MAX;
+use wavetank_check::goal::{Goal, GoalParseError};
+use wavetank_sim::options::durations::{DurationError, TypedDuration, scale_decimal, split_unit};
+use wavetank_timeline::RUN_US_MAX;
 
 /// Parses a simulated time, such as `10s`, `1500ms` or `0.5s`, into microseconds.
 pub fn parse_time_us(text: &str) -> Result<u64, String> {

@@ -1,11 +1,11 @@
 //! The servers and links at one moment. The world of a past event is gone, so they can be followed through the trace.
 
 use super::total_loss::TotalLoss;
-use crate::raft::quorum::is_quorum;
-use crate::raft::{Configuration, Index, RoleName, ServerId, ServerSet, Term};
-use crate::sim::{Action, Event, EventId, EventKind, Server, ServerSummary, World};
-use crate::timeline::Run;
-use crate::timeline::term_history::RecordedCutLinks;
+use wavetank_raft::quorum::is_quorum;
+use wavetank_raft::{Configuration, Index, RoleName, ServerId, ServerSet, Term};
+use wavetank_sim::{Action, Event, EventId, EventKind, Server, ServerSummary, World};
+use wavetank_timeline::Run;
+use wavetank_timeline::term_history::RecordedCutLinks;
 
 /// The servers and links at one moment.
 #[derive(Clone, Debug, Default)]
@@ -117,7 +117,7 @@ impl Cluster {
     /// The servers that think they lead, the newest term first.
     pub fn leaders(&self) -> Vec<ServerId> {
         let leaders = self.select(|it| it.up && it.role == RoleName::Leader);
-        let mut leaders = crate::collections::by_key(leaders.iter(), |id| self.state(*id).term);
+        let mut leaders = wavetank_base::collections::by_key(leaders.iter(), |id| self.state(*id).term);
         leaders.reverse();
         leaders
     }

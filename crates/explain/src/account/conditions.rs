@@ -5,10 +5,10 @@
 
 use super::cluster::Cluster;
 use super::evidence::Evidence;
-use crate::raft::quorum::is_quorum;
-use crate::raft::{Index, RoleName, ServerId, ServerSet, Term};
-use crate::sim::ServerSummary;
 use std::cmp::Ordering;
+use wavetank_raft::quorum::is_quorum;
+use wavetank_raft::{Index, RoleName, ServerId, ServerSet, Term};
+use wavetank_sim::ServerSummary;
 
 /// An ongoing condition that blocks or endangers the cluster's progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -86,7 +86,7 @@ pub fn list_conditions(cluster: &Cluster, evidence: &dyn Evidence) -> Vec<Cluste
         found.extend(term.map(|term| ClusterProgressObstacle::SplitVote { term }));
     }
 
-    crate::collections::by_key(found, |condition| match condition {
+    wavetank_base::collections::by_key(found, |condition| match condition {
         ClusterProgressObstacle::TooFewRunning { .. } => 0,
         ClusterProgressObstacle::StuckWrite { .. } => 1,
         ClusterProgressObstacle::NoMajorityConnected => 2,

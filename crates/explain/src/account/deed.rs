@@ -1,8 +1,8 @@
 //! What one event does. It is read from the server's change, so that a guest's step has the same deed as ours.
 
 use super::reasons::Denial;
-use crate::raft::{Index, Message, MessageBody, RoleName, Rule, ServerId, Term, Timer};
-use crate::sim::{Event, EventKind, PacketContent, ServerImplementationKind, ServerStateChange};
+use wavetank_raft::{Index, Message, MessageBody, RoleName, Rule, ServerId, Term, Timer};
+use wavetank_sim::{Event, EventKind, PacketContent, ServerImplementationKind, ServerStateChange};
 
 /// The first and the last index of some entries.
 pub type Span = (Index, Index);

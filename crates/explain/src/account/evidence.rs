@@ -3,10 +3,10 @@
 
 use super::cluster::Cluster;
 use super::total_loss::loses_all;
-use crate::raft::quorum::is_quorum;
-use crate::raft::{Index, Message, MessageBody, Payload, Role, RoleName, Rules, ServerId, ServerSet};
-use crate::sim::{ClientId, Endpoint, Event, PacketContent, World};
 use std::collections::BTreeMap;
+use wavetank_raft::quorum::is_quorum;
+use wavetank_raft::{Index, Message, MessageBody, Payload, Role, RoleName, Rules, ServerId, ServerSet};
+use wavetank_sim::{ClientId, Endpoint, Event, PacketContent, World};
 
 pub trait Evidence {
     /// With a rule off, a minority may elect and commit.

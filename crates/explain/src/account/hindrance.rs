@@ -1,8 +1,8 @@
 //! Why a client gives up on its request (§8).
 
 use super::cluster::Cluster;
-use crate::raft::{ServerId, ServerSet};
-use crate::sim::{DropReason, Endpoint, Event, EventKind, FinishedRequest, RequestOutcome};
+use wavetank_raft::{ServerId, ServerSet};
+use wavetank_sim::{DropReason, Endpoint, Event, EventKind, FinishedRequest, RequestOutcome};
 
 /// What stands between a client and its answer at the moment when it gives up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

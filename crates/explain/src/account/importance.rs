@@ -2,9 +2,9 @@
 
 use super::deed::{Ballot, Deed, Replication};
 use super::reasons::Denial;
-use crate::raft::{MessageBody, RoleName};
-use crate::sim::{Event, EventKind, PacketContent};
-use crate::timeline::Run;
+use wavetank_raft::{MessageBody, RoleName};
+use wavetank_sim::{Event, EventKind, PacketContent};
+use wavetank_timeline::Run;
 
 /// The most events of a move that are ranked.
 const RANKED_MAX: usize = 200;

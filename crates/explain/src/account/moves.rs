@@ -7,10 +7,10 @@ use super::round::{Round, Topic};
 use super::rounds::Account;
 use super::scene::Ending;
 use super::shortfall::{Aim, Holdup, Shortfall, list_shortfalls};
-use crate::raft::RoleName;
-use crate::sim::{Action, Event, EventKind};
-use crate::timeline::Run;
 use std::sync::Arc;
+use wavetank_raft::RoleName;
+use wavetank_sim::{Action, Event, EventKind};
+use wavetank_timeline::Run;
 
 /// Returns the rounds of the move that began with event number `since`, and has just ended.
 pub fn list_move_rounds(run: &Run, since: u64, aim: Aim) -> Vec<Round> {

@@ -2,10 +2,10 @@
 
 use super::cluster::Cluster;
 use super::requests::find_last_change;
-use crate::raft::quorum::is_quorum;
-use crate::raft::{Index, RoleName, ServerId, ServerSet, Term};
-use crate::sim::ServerSummary;
-use crate::timeline::Run;
+use wavetank_raft::quorum::is_quorum;
+use wavetank_raft::{Index, RoleName, ServerId, ServerSet, Term};
+use wavetank_sim::ServerSummary;
+use wavetank_timeline::Run;
 
 /// An entry's index and term, which identify it (§5.3).
 pub type EntryId = (Index, Term);

@@ -1,7 +1,7 @@
 //! Why a vote is denied, and why a timer runs out. The story and *Why?* both word these.
 
-use crate::raft::{RoleName, Rule, ServerId, Term};
-use crate::sim::{DropReason, Event, EventKind, ServerSummary, vote_refused};
+use wavetank_raft::{RoleName, Rule, ServerId, Term};
+use wavetank_sim::{DropReason, Event, EventKind, ServerSummary, vote_refused};
 
 /// Why a server denies a vote or a PreVote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

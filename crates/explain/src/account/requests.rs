@@ -1,9 +1,9 @@
 //! Whose request a message or an entry is.
 
-use crate::kv::{KvCommand, Op};
-use crate::raft::{Index, Payload, ServerId};
-use crate::sim::{Action, ClientId, Endpoint, Event, EventKind, PacketContent, PacketName};
-use crate::timeline::Run;
+use wavetank_raft::{Index, Payload, ServerId};
+use wavetank_sim::kv::{KvCommand, Op};
+use wavetank_sim::{Action, ClientId, Endpoint, Event, EventKind, PacketContent, PacketName};
+use wavetank_timeline::Run;
 
 /// The most committed entries that are searched for a write.
 pub(super) const SEARCHED_MAX: usize = 64;

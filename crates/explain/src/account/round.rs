@@ -9,9 +9,9 @@ use super::reasons::{Denial, TimeoutCause};
 use super::requests::find_client;
 use super::scene::{Ending, Outcome};
 use super::shortfall::Shortfall;
-use crate::raft::{RoleName, ServerId, ServerSet, Term};
-use crate::sim::{ClientId, Event, EventKind};
 use std::sync::Arc;
+use wavetank_raft::{RoleName, ServerId, ServerSet, Term};
+use wavetank_sim::{ClientId, Event, EventKind};
 
 /// Events that are told in one sentence, such as the votes for one candidate.
 #[derive(Clone, Debug)]

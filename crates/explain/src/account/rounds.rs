@@ -6,10 +6,10 @@ use super::hindrance::gives_up;
 use super::round::{Round, Topic};
 use super::selection::Selector;
 use super::soundness::was_sound_before;
-use crate::sim::{Action, Event, EventId, EventKind};
-use crate::timeline::Run;
 use std::collections::VecDeque;
 use std::sync::Arc;
+use wavetank_sim::{Action, Event, EventId, EventKind};
+use wavetank_timeline::Run;
 
 /// The rounds of a stretch of a run.
 #[derive(Clone, Debug, Default)]

@@ -4,11 +4,11 @@ use super::cluster::Cluster;
 use super::deed::{Deed, Replication};
 use super::open_issue::{EntryId, OpenIssue, find_open_issue};
 use super::requests::{SEARCHED_MAX, find_committed, find_last_change, find_request, is_write};
-use crate::kv::Op;
-use crate::raft::{Index, RoleName, ServerId, ServerSet, Term};
-use crate::sim::{Action, ClientId, Event, EventId, EventKind, RequestOutcome};
-use crate::timeline::Run;
 use std::collections::BTreeSet;
+use wavetank_raft::{Index, RoleName, ServerId, ServerSet, Term};
+use wavetank_sim::kv::Op;
+use wavetank_sim::{Action, ClientId, Event, EventId, EventKind, RequestOutcome};
+use wavetank_timeline::Run;
 
 /// A cluster that cannot settle is at rest after this many of its longest election timeouts without news.
 const QUIET_TIMEOUTS: u64 = 2;

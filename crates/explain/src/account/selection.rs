@@ -12,14 +12,14 @@ use super::requests::{find_request, identify_entry, identify_request};
 use super::round::Topic;
 use super::scene::Scene;
 use super::soundness::voids_guarantees;
-use crate::raft::{Guard, Index, MessageBody, RoleName, ServerId, Term, Timer};
-use crate::sim::{
-    Action, ClientId, Event, EventId, EventKind, PacketContent, ServerImplementationKind, ServerStateChange,
-};
-use crate::timeline::Run;
 use conditions::Told;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
+use wavetank_raft::{Guard, Index, MessageBody, RoleName, ServerId, Term, Timer};
+use wavetank_sim::{
+    Action, ClientId, Event, EventId, EventKind, PacketContent, ServerImplementationKind, ServerStateChange,
+};
+use wavetank_timeline::Run;
 
 /// An event's topic, and whether it is routine.
 pub(super) type News = (Topic, bool);

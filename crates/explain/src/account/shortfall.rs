@@ -2,12 +2,12 @@
 
 use super::deed::find_message;
 use super::open_issue::EntryId;
-use crate::raft::quorum::is_quorum;
-use crate::raft::{Index, Node, Role, Rule, ServerId, ServerSet};
-use crate::sim::{Endpoint, Event, World};
-use crate::timeline::Run;
 use std::collections::VecDeque;
 use std::sync::Arc;
+use wavetank_raft::quorum::is_quorum;
+use wavetank_raft::{Index, Node, Role, Rule, ServerId, ServerSet};
+use wavetank_sim::{Endpoint, Event, World};
+use wavetank_timeline::Run;
 
 /// What a move tries to do.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

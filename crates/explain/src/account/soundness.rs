@@ -1,8 +1,8 @@
 //! Whether Raft's guarantees apply, so that an index and a term identify an entry.
 
-use crate::raft::{Rules, Timer};
-use crate::sim::{Action, Event};
-use crate::timeline::Run;
+use wavetank_raft::{Rules, Timer};
+use wavetank_sim::{Action, Event};
+use wavetank_timeline::Run;
 
 /// Whether an action turns a rule off, or is a fault against which Raft does not protect its logs.
 pub fn voids_guarantees(action: &Action) -> bool {

@@ -1,8 +1,8 @@
 //! The links that lose every message. They are as good as cut, although nobody has cut them.
 
-use crate::raft::ServerId;
-use crate::sim::{Action, Endpoint, Event, EventId, EventKind, NetworkLinkOptions, World};
-use crate::timeline::term_history::RecordedCutLinks;
+use wavetank_raft::ServerId;
+use wavetank_sim::{Action, Endpoint, Event, EventId, EventKind, NetworkLinkOptions, World};
+use wavetank_timeline::term_history::RecordedCutLinks;
 
 /// Which links between servers lose every message.
 #[derive(Clone, Copy, Debug, Default)]

@@ -11,11 +11,11 @@ pub use causal_cone::CausalCone;
 pub use entry_lifecycle::{EntryLifecycle, EntryLifecycleEvent, EntryLifecycleEventKind, follow};
 pub use message_lines::DiagramMessageLine;
 
-use crate::raft::ServerId;
-use crate::sim::{Action, ClientId, Endpoint, Event, EventId, EventKind, PacketName};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::Arc;
+use wavetank_raft::ServerId;
+use wavetank_sim::{Action, ClientId, Endpoint, Event, EventId, EventKind, PacketName};
 
 /// The most events in one diagram. Later events are left out.
 pub const EVENTS_MAX: usize = 10_000;

@@ -1,8 +1,8 @@
 //! A drawing as plain data: lines, shapes and labels in pixels. The page and SVG files give them their colours.
 
 use super::text_width;
-use crate::raft::Term;
 use serde::{Deserialize, Serialize};
+use wavetank_raft::Term;
 
 /// The smallest font size that is still easy to read.
 pub const FONT_SIZE_MIN: f64 = 12.0;

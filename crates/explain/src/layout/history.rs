@@ -16,8 +16,8 @@ pub use chart::HistoryChart;
 pub use order::{KeyOrder, OrderVerdict};
 pub use requests::{Request, RunHistory, is_reported};
 
-use crate::check::imported_history_data::ImportedHistory;
-use crate::check::linearizability::LinearizabilityReport;
+use wavetank_check::imported_history_data::ImportedHistory;
+use wavetank_check::linearizability::LinearizabilityReport;
 
 /// The most operations in one picture. More would be unreadable.
 pub const OPERATIONS_MAX: usize = 80;

@@ -1,7 +1,7 @@
 //! Finds the sides of a partition, by which the pictures group their servers.
 
-use crate::raft::{ServerId, ServerSet};
-use crate::sim::CutLinks;
+use wavetank_raft::{ServerId, ServerSet};
+use wavetank_sim::CutLinks;
 
 /// The groups of servers between which no message passes in either direction, in the order of their first servers.
 #[must_use]

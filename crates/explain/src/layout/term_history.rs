@@ -1,4 +1,4 @@
-//! Lays out the visible part of a run's [term history](crate::timeline::TermHistory), in pixels.
+//! Lays out the visible part of a run's [term history](wavetank_timeline::TermHistory), in pixels.
 
 mod axis;
 mod segments_and_marks;

@@ -1,8 +1,8 @@
 //! What a learner could do next to take a scene to its end.
 
 use crate::account::{Cluster, OpenIssue, find_dead_end, find_open_issue};
-use crate::raft::{Rules, ServerId};
-use crate::timeline::Run;
+use wavetank_raft::{Rules, ServerId};
+use wavetank_timeline::Run;
 
 /// An action that follows from what is open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

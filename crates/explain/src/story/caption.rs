@@ -7,11 +7,11 @@ use crate::account::{
     Cluster, ClusterProgressObstacle, Deed, Ending, Importance, Round, Subject, Topic, find_open_issue,
     find_turning_point, list_conditions,
 };
-use crate::explain::find_slow_disk;
-use crate::i18n::say;
-use crate::sim::World;
-use crate::timeline::Run;
+use crate::sentences::find_slow_disk;
 use crate::why_questions::{RunHeadline, RunQuestion};
+use wavetank_base::i18n::say;
+use wavetank_sim::World;
+use wavetank_timeline::Run;
 
 /// The part of the story that a caption tells.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -15,12 +15,12 @@ mod space;
 mod words;
 
 use crate::layout::figure::{Figure, Rect};
-use crate::raft::{Index, ServerId, Term};
-use crate::sim::{CutLinks, Event, EventId, PacketName};
-use crate::timeline::Run;
 use paging::Pager;
 use std::collections::VecDeque;
 use std::sync::Arc;
+use wavetank_raft::{Index, ServerId, Term};
+use wavetank_sim::{CutLinks, Event, EventId, PacketName};
+use wavetank_timeline::Run;
 
 /// Which messages are drawn, and in how many pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

@@ -3,12 +3,12 @@
 use super::chart::arrow::read_arrival;
 use super::entry_names::EntryNames;
 use crate::account::{Round, find_hindrance};
-use crate::explain::{EventSentence, SentenceClaim, format_command, format_kv_output};
-use crate::i18n::{LocalizedText, say};
-use crate::kv::{KvOutput, Op};
-use crate::raft::ReadMode;
-use crate::sim::{Action, ClientReply, Event, EventKind, FinishedRequest, PacketContent, RequestOutcome};
-use crate::timeline::Run;
+use crate::sentences::{EventSentence, SentenceClaim, format_command, format_kv_output};
+use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_raft::ReadMode;
+use wavetank_sim::kv::{KvOutput, Op};
+use wavetank_sim::{Action, ClientReply, Event, EventKind, FinishedRequest, PacketContent, RequestOutcome};
+use wavetank_timeline::Run;
 
 /// Describes a request for which the client has to open a session first (D6.3). Only its message shows that.
 pub(super) fn describe_opening(event: &Event, run: &Run) -> Option<Vec<LocalizedText>> {

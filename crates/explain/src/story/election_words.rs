@@ -1,10 +1,10 @@
 //! Words for timeouts, votes and changes of role (§5.2).
 
 use crate::account::{Ballot, Deed, Denial, Prompt, Round, TimeoutCause};
-use crate::explain::EventSentence;
-use crate::i18n::{LocalizedText, say};
-use crate::raft::{RoleName, ServerId, ServerSet};
-use crate::sim::{Event, ServerImplementationKind, ServerStateChange};
+use crate::sentences::EventSentence;
+use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_raft::{RoleName, ServerId, ServerSet};
+use wavetank_sim::{Event, ServerImplementationKind, ServerStateChange};
 
 pub(super) fn describe_timeout(cause: TimeoutCause, event: &Event) -> Option<Vec<LocalizedText>> {
     let server = event.server?;

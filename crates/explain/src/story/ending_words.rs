@@ -3,11 +3,11 @@
 use super::client_words::describe_answer;
 use super::entry_names::EntryNames;
 use crate::account::{Cluster, Ending, Hindrance, OpenIssue, Outcome, find_dead_end};
-use crate::explain::{describe_share, members};
-use crate::i18n::{LocalizedText, say};
-use crate::raft::{Index, Payload, ServerSet};
-use crate::timeline::Run;
+use crate::sentences::{describe_share, members};
 use crate::why_questions::{LogEntryRef, RunQuestion, ServerWhyQuestion};
+use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_raft::{Index, Payload, ServerSet};
+use wavetank_timeline::Run;
 
 pub(super) fn describe(ending: Ending, cluster: &Cluster, names: EntryNames) -> Vec<LocalizedText> {
     let mut words = ending.outcome.and_then(|it| describe_outcome(it, cluster, names)).unwrap_or_default();

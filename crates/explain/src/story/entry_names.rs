@@ -1,15 +1,15 @@
 //! Names entries by what they hold, such as "x = 1" or "the removal of S3".
 
 use crate::account::{Cluster, EntryId, Span};
-use crate::explain::{
+use crate::sentences::{
     EventDescriptionContext, command_before, format_command, format_entry_range, members, op_of,
     written_entry,
 };
-use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
-use crate::kv::Op;
-use crate::raft::{Configuration, Entry, Index, MessageBody, Payload, ReadMode, RoleName, Term};
-use crate::sim::{Event, EventKind, PacketContent};
-use crate::timeline::Run;
+use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, all, say};
+use wavetank_raft::{Configuration, Entry, Index, MessageBody, Payload, ReadMode, RoleName, Term};
+use wavetank_sim::kv::Op;
+use wavetank_sim::{Event, EventKind, PacketContent};
+use wavetank_timeline::Run;
 
 /// More entries than this are named by their indexes.
 const NAMED_MAX: u64 = 2;

@@ -2,10 +2,10 @@
 
 use super::wording::{self, StoryLine};
 use crate::account::{Aim, Round, find_move_point, list_move_rounds};
-use crate::explain::EventDescriptionContext;
-use crate::i18n::{LocalizedText, say};
-use crate::timeline::Run;
+use crate::sentences::EventDescriptionContext;
 use crate::why_questions::{RunHeadline, RunQuestion};
+use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_timeline::Run;
 
 /// Of a long move, this many of the first lines are told, and this many of the last.
 const FIRST_TOLD: usize = 6;

@@ -2,12 +2,12 @@
 
 use super::wording::{self, StoryLine};
 use crate::account::{Account, Importance, Round, Subject};
-use crate::explain::EventDescriptionContext;
-use crate::sim::{Event, EventId, EventKind};
-use crate::timeline::{CONTEXT_EVENTS, Run};
+use crate::sentences::EventDescriptionContext;
 use crate::why_questions::RunHeadline;
 use std::cell::OnceCell;
 use std::sync::Arc;
+use wavetank_sim::{Event, EventId, EventKind};
+use wavetank_timeline::{CONTEXT_EVENTS, Run};
 
 /// The start of the recent events moves in steps of this size, since each move has them all read again.
 const STRIDE: u64 = 500;

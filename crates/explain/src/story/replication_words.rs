@@ -2,15 +2,15 @@
 
 use super::entry_names::{EntryNames, name_command};
 use crate::account::{Replication, Round, Span};
-use crate::explain::{
+use crate::sentences::{
     EventDescriptionContext, EventSentence, SentenceClaim, command_before, describe_crashed_sender,
     describe_share, format_entry_range, is_slow, members, op_of, written_entry,
 };
-use crate::i18n::{LocalizedText, say};
-use crate::raft::quorum::is_quorum;
-use crate::raft::{Index, Payload, RoleName, ServerId, ServerSet};
-use crate::sim::{Event, EventKind, ServerImplementationKind, ServerStateChange};
 use crate::why_questions::{LogEntryRef, RunQuestion, discards_uncommitted};
+use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_raft::quorum::is_quorum;
+use wavetank_raft::{Index, Payload, RoleName, ServerId, ServerSet};
+use wavetank_sim::{Event, EventKind, ServerImplementationKind, ServerStateChange};
 
 pub(super) fn describe(
     replication: Replication,

@@ -2,11 +2,11 @@
 
 use super::entry_names::EntryNames;
 use crate::account::{Absence, Cluster, Holdup, Shortfall};
-use crate::explain::{describe_needed_quorum, describe_share};
-use crate::i18n::{LocalizedText, say};
-use crate::raft::quorum::is_quorum;
-use crate::raft::{Payload, RoleName};
+use crate::sentences::{describe_needed_quorum, describe_share};
 use crate::why_questions::{LogEntryRef, RunQuestion, ServerWhyQuestion};
+use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_raft::quorum::is_quorum;
+use wavetank_raft::{Payload, RoleName};
 
 pub(super) fn describe(shortfall: Shortfall, cluster: &Cluster, names: EntryNames) -> Vec<LocalizedText> {
     match shortfall {

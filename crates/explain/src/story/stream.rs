@@ -3,7 +3,7 @@
 use super::narrator::Narrator;
 use super::wording::StoryLine;
 use crate::account::Account;
-use crate::timeline::{CONTEXT_EVENTS, Recording, RecordingError, SeekTarget, Timeline};
+use wavetank_timeline::{CONTEXT_EVENTS, Recording, RecordingError, SeekTarget, Timeline};
 
 /// The most events that are read at once. A round counts as finished once this many events have added nothing to it.
 const STRETCH: u64 = CONTEXT_EVENTS / 4;

@@ -3,14 +3,14 @@
 use super::entry_names::EntryNames;
 use super::{client_words, election_words, ending_words, replication_words, shortfall_words};
 use crate::account::{ClusterProgressObstacle, Deed, Importance, Round, Topic};
-use crate::explain::{
+use crate::sentences::{
     EventCategory, EventDescriptionContext, EventSentence, describe_crashed_sender, join_sentences,
     list_sentences, sentence, span,
 };
-use crate::i18n::{LocalizedText, say};
-use crate::sim::{Action, Event, EventId, EventKind};
-use crate::timeline::Run;
 use crate::why_questions::{RunHeadline, RunQuestion, ask_about};
+use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_sim::{Action, Event, EventId, EventKind};
+use wavetank_timeline::Run;
 
 /// One line of a run's story.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,11 +3,11 @@
 use super::rule_to_figure2_line::Figure2Line;
 use super::{QuestionAtEvent, RunQuestion};
 use crate::account::{Account, Importance};
-use crate::explain::{CaptionText, EventDescriptionContext, decided_by, sentence};
-use crate::i18n::{LocalizedText, say};
-use crate::raft::{Guard, Rule};
-use crate::sim::{Event, EventId};
-use crate::timeline::{Caption, Recording, Run};
+use crate::sentences::{CaptionText, EventDescriptionContext, decided_by, sentence};
+use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_raft::{Guard, Rule};
+use wavetank_sim::{Event, EventId};
+use wavetank_timeline::{Caption, Recording, Run};
 
 /// The answer to a question.
 #[derive(Clone, Debug, PartialEq)]

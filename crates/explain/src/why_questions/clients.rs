@@ -5,14 +5,14 @@ use super::context::QuestionContext;
 use super::entries::{explain_commitment, term_of};
 use super::{LogEntryRef, RunQuestion};
 use crate::account::{Cluster, find_hindrance};
-use crate::explain::format_command;
-use crate::i18n::{LocalizedText, LocalizedTextArgument, all, say};
-use crate::kv::{KvCommand, Op};
-use crate::raft::{Entry, Index, Payload, ReadMode, Rule, ServerSet, Term};
-use crate::sim::{
+use crate::sentences::format_command;
+use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, all, say};
+use wavetank_raft::{Entry, Index, Payload, ReadMode, Rule, ServerSet, Term};
+use wavetank_sim::kv::{KvCommand, Op};
+use wavetank_sim::{
     Client, ClientId, Event, EventId, EventKind, FinishedRequest, PacketContent, RequestOutcome,
 };
-use crate::timeline::Run;
+use wavetank_timeline::Run;
 
 /// What a client knows about its last request.
 pub(super) fn explain_last_request(view: QuestionContext, id: ClientId) -> QuestionAnswer {
@@ -168,10 +168,10 @@ pub fn request_events(run: &Run, client: ClientId, serial: u32) -> Vec<EventId> 
         EventKind::Delivered { message, content } | EventKind::Dropped { message, content, .. } => {
             match content {
                 PacketContent::Request { serial: of, .. } => {
-                    *of == serial && message.from == crate::sim::Endpoint::Client(client)
+                    *of == serial && message.from == wavetank_sim::Endpoint::Client(client)
                 }
                 PacketContent::Response { serial: of, .. } => {
-                    *of == serial && message.to == crate::sim::Endpoint::Client(client)
+                    *of == serial && message.to == wavetank_sim::Endpoint::Client(client)
                 }
                 PacketContent::Raft(_) => false,
             }
@@ -187,7 +187,7 @@ pub fn request_events(run: &Run, client: ClientId, serial: u32) -> Vec<EventId> 
         events.push(event.id);
     }
 
-    crate::collections::sort(&mut events);
+    wavetank_base::collections::sort(&mut events);
     events.dedup();
     events
 }

@@ -6,11 +6,11 @@ use super::elections::{describe_needed, next_election};
 use super::rule_to_figure2_line::Figure2Line;
 use super::{RunQuestion, ServerWhyQuestion};
 use crate::account::{Cluster, find_dead_end};
-use crate::explain::{all_absent, find_slow_disk, forecast_election};
-use crate::i18n::{LocalizedText, all, say};
-use crate::raft::quorum::is_quorum;
-use crate::raft::{Rule, ServerSet, Term};
-use crate::sim::Server;
+use crate::sentences::{all_absent, find_slow_disk, forecast_election};
+use wavetank_base::i18n::{LocalizedText, all, say};
+use wavetank_raft::quorum::is_quorum;
+use wavetank_raft::{Rule, ServerSet, Term};
+use wavetank_sim::Server;
 
 pub(super) fn explain_progress(view: QuestionContext) -> QuestionAnswer {
     let manual = view.world().is_manual().then(|| say!("answer-manual"));
@@ -106,7 +106,7 @@ fn later_than(view: QuestionContext, leader: &Server) -> ServerSet {
 
 fn without_leader(view: QuestionContext) -> QuestionAnswer {
     let world = view.world();
-    let wins = |id: &crate::raft::ServerId| forecast_election(world, *id).is_ok_and(|ballot| ballot.wins);
+    let wins = |id: &wavetank_raft::ServerId| forecast_election(world, *id).is_ok_and(|ballot| ballot.wins);
     let winners: ServerSet = world.ids().filter(wins).collect();
     let split = describe_leaderless_terms(view);
     if winners.is_empty() {

@@ -1,9 +1,9 @@
 //! The data from which answers are computed: the current world, and the events up to a given one.
 
-use crate::explain::{EventDescriptionContext, EventSentence, reached, sentence};
-use crate::raft::{RoleName, ServerId, ServerSet, quorum};
-use crate::sim::{Event, EventId, Server, ServerSummary, World};
-use crate::timeline::Run;
+use crate::sentences::{EventDescriptionContext, EventSentence, reached, sentence};
+use wavetank_raft::{RoleName, ServerId, ServerSet, quorum};
+use wavetank_sim::{Event, EventId, Server, ServerSummary, World};
+use wavetank_timeline::Run;
 
 /// A run, and the last event to consider.
 #[derive(Clone, Copy)]

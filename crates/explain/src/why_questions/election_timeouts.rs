@@ -6,10 +6,10 @@ use super::rule_to_figure2_line::Figure2Line;
 use super::servers;
 use super::{RunQuestion, ServerWhyQuestion};
 use crate::account::{Silence, find_silence};
-use crate::i18n::{LocalizedTextArgument, say};
-use crate::raft::{MessageBody, RoleName, ServerId, Timer};
-use crate::sim::{Event, EventId, EventKind, PacketContent, RunningTimer, ServerSummary};
-use crate::timeline::Run;
+use wavetank_base::i18n::{LocalizedTextArgument, say};
+use wavetank_raft::{MessageBody, RoleName, ServerId, Timer};
+use wavetank_sim::{Event, EventId, EventKind, PacketContent, RunningTimer, ServerSummary};
+use wavetank_timeline::Run;
 
 impl ServerWhyQuestion {
     /// Why did the server start an election?

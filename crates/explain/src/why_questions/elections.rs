@@ -6,14 +6,16 @@ use super::context::{QuestionContext, starts_election};
 use super::rule_to_figure2_line::Figure2Line;
 use super::{RunQuestion, ServerWhyQuestion, servers};
 use crate::account::Cluster;
-use crate::explain::{ElectionForecast, SentenceClaim, forecast_election, split_term, why_vote, would_vote};
-use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
-use crate::raft::{
+use crate::sentences::{
+    ElectionForecast, SentenceClaim, forecast_election, split_term, why_vote, would_vote,
+};
+use std::collections::BTreeMap;
+use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, say};
+use wavetank_raft::{
     Configuration, MessageBody, Role, RoleName, Rule, Rules, ServerId, ServerSet, Term, Timer, quorum,
 };
-use crate::sim::{Event, EventId, EventKind, PacketContent, Server, ServerSummary};
-use crate::timeline::Run;
-use std::collections::BTreeMap;
+use wavetank_sim::{Event, EventId, EventKind, PacketContent, Server, ServerSummary};
+use wavetank_timeline::Run;
 
 /// The most refused votes for which questions are suggested.
 const REFUSALS_MAX: usize = 4;

@@ -7,12 +7,12 @@ use super::elections::describe_needed;
 use super::fault_model_compliance::was_always_sound;
 use super::rule_to_figure2_line::Figure2Line;
 use super::{LogEntryRef, RunQuestion, ServerWhyQuestion};
-use crate::explain::{LogEntriesChange, SentenceClaim, why_not_committed, written_entry};
-use crate::i18n::{LocalizedText, LocalizedTextArgument, say};
-use crate::kv::{KvCommand, Op};
-use crate::raft::{Guard, Index, Payload, RoleName, Rule, ServerId, ServerSet, Term, quorum};
-use crate::sim::{Event, EventId, EventKind, PacketContent, Server};
-use crate::timeline::{Recording, Run};
+use crate::sentences::{LogEntriesChange, SentenceClaim, why_not_committed, written_entry};
+use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, say};
+use wavetank_raft::{Guard, Index, Payload, RoleName, Rule, ServerId, ServerSet, Term, quorum};
+use wavetank_sim::kv::{KvCommand, Op};
+use wavetank_sim::{Event, EventId, EventKind, PacketContent, Server};
+use wavetank_timeline::{Recording, Run};
 
 /// Returns the entry's term from the named log, or else from the newest leader's, or else from any.
 pub(super) fn term_of(view: QuestionContext, slot: LogEntryRef) -> Option<Term> {

@@ -6,12 +6,12 @@ use super::entries::{is_committed, term_of};
 use super::fault_model_compliance::{is_sound, lying_disks, was_always_sound};
 use super::rule_to_figure2_line::Figure2Line;
 use super::{LogEntryRef, RunQuestion, ServerWhyQuestion};
-use crate::explain::{forecast_election, rules_off};
-use crate::i18n::{LocalizedTextArgument, clauses, say};
-use crate::kv::Op;
-use crate::raft::{Index, Message, MessageBody, Rule, ServerId, Term, Timer};
-use crate::sim::{Action, Packet, PacketContent, Server, World};
-use crate::timeline::Run;
+use crate::sentences::{forecast_election, rules_off};
+use wavetank_base::i18n::{LocalizedTextArgument, clauses, say};
+use wavetank_raft::{Index, Message, MessageBody, Rule, ServerId, Term, Timer};
+use wavetank_sim::kv::Op;
+use wavetank_sim::{Action, Packet, PacketContent, Server, World};
+use wavetank_timeline::Run;
 
 /// The most elections that a server starts in an attempt to overwrite the entry.
 const ELECTIONS_MAX: u32 = 6;

@@ -4,10 +4,10 @@ use super::RunQuestion;
 use super::answer::QuestionAnswer;
 use super::context::QuestionContext;
 use super::suggestions::about_event;
-use crate::explain::{decided_by, describe_guard};
-use crate::i18n::say;
-use crate::raft::{Guard, Rule};
-use crate::sim::{Event, EventId};
+use crate::sentences::{decided_by, describe_guard};
+use wavetank_base::i18n::say;
+use wavetank_raft::{Guard, Rule};
+use wavetank_sim::{Event, EventId};
 
 /// Explains an event, and suggests a question about each of its causes.
 pub(super) fn explain_event(view: QuestionContext, id: EventId) -> QuestionAnswer {

@@ -1,10 +1,10 @@
 //! Whether a run keeps to Raft's rules and fault model, on which all of its guarantees rest.
 
 use crate::account::voids_guarantees;
-use crate::explain::{EventSentence, LogEntriesChange, SentenceClaim};
-use crate::raft::{Rules, ServerSet};
-use crate::sim::World;
-use crate::timeline::Run;
+use crate::sentences::{EventSentence, LogEntriesChange, SentenceClaim};
+use wavetank_raft::{Rules, ServerSet};
+use wavetank_sim::World;
+use wavetank_timeline::Run;
 
 /// Whether Raft's guarantees apply now: every rule is on, and no disk lies.
 pub(super) fn is_sound(world: &World) -> bool {

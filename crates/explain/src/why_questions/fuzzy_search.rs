@@ -4,11 +4,11 @@ use super::QuestionAtEvent;
 use super::context::QuestionContext;
 use super::entries::index_of_command;
 use super::suggestions::all_questions;
-use crate::collections;
-use crate::i18n::say;
-use crate::spelling::nearest;
-use crate::timeline::Run;
 use std::collections::BTreeMap;
+use wavetank_base::collections;
+use wavetank_base::i18n::say;
+use wavetank_base::spelling::nearest;
+use wavetank_timeline::Run;
 
 /// From this length on, a word may be misspelled.
 const MISSPELLED_MIN: usize = 4;

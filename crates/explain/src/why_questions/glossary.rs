@@ -1,7 +1,7 @@
 //! The glossary of Raft's terminology.
 
 use super::answer::QuestionAnswer;
-use crate::i18n::{LocalizedText, say};
+use wavetank_base::i18n::{LocalizedText, say};
 
 /// The catalogue selectors of glossary entries: first concepts, then Raft's identifiers, which are not
 /// translated.

@@ -7,10 +7,10 @@ use super::elections::was_vote_granted;
 use super::entries::last_erased;
 use super::replication::rejecting_guard;
 use super::{LogEntryRef, QuestionAtEvent, RunQuestion, ServerWhyQuestion};
-use crate::explain::why_vote;
-use crate::i18n::say;
-use crate::raft::{RoleName, ServerId};
-use crate::sim::{Event, ServerSummary};
+use crate::sentences::why_vote;
+use wavetank_base::i18n::say;
+use wavetank_raft::{RoleName, ServerId};
+use wavetank_sim::{Event, ServerSummary};
 
 /// A kind of event whose last occurrence can be asked about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

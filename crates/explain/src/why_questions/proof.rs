@@ -13,13 +13,13 @@ use super::context::QuestionContext;
 use super::entries::term_of;
 use super::{QuestionAnswer, QuestionAtEvent, RunQuestion};
 use crate::account::Deed;
-use crate::check::Property;
-use crate::explain::{EventDescriptionContext, count_replicas};
-use crate::raft::{Configuration, GuardValue, Index, Rule, ServerId, ServerSet, Term};
-use crate::sim::{Event, EventId, ServerImplementationKind};
-use crate::timeline::Run;
+use crate::sentences::{EventDescriptionContext, count_replicas};
 use copies::Copies;
 use election::read_candidacy;
+use wavetank_check::Property;
+use wavetank_raft::{Configuration, GuardValue, Index, Rule, ServerId, ServerSet, Term};
+use wavetank_sim::{Event, EventId, ServerImplementationKind};
+use wavetank_timeline::Run;
 
 /// The facts of a run on which the proof rests.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,10 +6,10 @@ use super::rule_to_figure2_line::Figure2Line;
 use super::servers;
 use super::{RunQuestion, ServerWhyQuestion};
 use crate::account::has_forgotten;
-use crate::explain::all_absent;
-use crate::i18n::{LocalizedTextArgument, say};
-use crate::raft::{Guard, Index, MessageBody, Rule, ServerId, ServerSet, Timer};
-use crate::sim::{Event, EventKind, PacketContent};
+use crate::sentences::all_absent;
+use wavetank_base::i18n::{LocalizedTextArgument, say};
+use wavetank_raft::{Guard, Index, MessageBody, Rule, ServerId, ServerSet, Timer};
+use wavetank_sim::{Event, EventKind, PacketContent};
 
 impl ServerWhyQuestion {
     /// What does the leader send to the server next?

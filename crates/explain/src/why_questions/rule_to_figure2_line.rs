@@ -1,7 +1,7 @@
 //! Maps rules to the lines of the Raft paper's Figure 2.
 
-use crate::i18n::{LocalizedText, say};
-use crate::raft::Rule;
+use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_raft::Rule;
 
 /// A line of Figure 2.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

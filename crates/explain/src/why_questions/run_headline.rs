@@ -3,13 +3,13 @@
 use super::fault_model_compliance::is_harmless_deletion;
 use super::suggestions::why;
 use super::{LogEntryRef, QuestionAtEvent, RunQuestion, ServerWhyQuestion};
-use crate::check::Violation;
-use crate::explain::{
+use crate::sentences::{
     ClusterProgressObstacle, EventSentence, LogEntriesChange, SentenceClaim, list_sentences, written_entry,
 };
-use crate::i18n::{LocalizedText, say};
-use crate::sim::{ClientId, EventId};
-use crate::timeline::Run;
+use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_check::Violation;
+use wavetank_sim::{ClientId, EventId};
+use wavetank_timeline::Run;
 
 /// A headline and a second line, both without their full stops.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,10 +6,10 @@ use super::context::{QuestionContext, starts_election};
 use super::fault_model_compliance::is_sound;
 use super::rule_to_figure2_line::Figure2Line;
 use super::{RunQuestion, ServerWhyQuestion};
-use crate::explain::{RoleChangeCause, SentenceClaim, who_believes};
-use crate::i18n::{LocalizedTextArgument, say};
-use crate::raft::{Node, RoleName, Rule, ServerId, ServerSet};
-use crate::sim::{Action, Event, ServerSummary, World};
+use crate::sentences::{RoleChangeCause, SentenceClaim, who_believes};
+use wavetank_base::i18n::{LocalizedTextArgument, say};
+use wavetank_raft::{Node, RoleName, Rule, ServerId, ServerSet};
+use wavetank_sim::{Action, Event, ServerSummary, World};
 
 impl ServerWhyQuestion {
     /// All questions about a server, the most asked first.
@@ -161,7 +161,7 @@ fn explain_surviving_state(view: QuestionContext, id: ServerId) -> QuestionAnswe
     {
         return explain_down(view, id);
     }
-    let Some(after) = run.world().server(id).map(crate::sim::Server::summary) else {
+    let Some(after) = run.world().server(id).map(wavetank_sim::Server::summary) else {
         return no_such_server(view, id);
     };
 

@@ -10,10 +10,10 @@ use super::{
     WhatIfDelivery,
 };
 use crate::account::{Deed, Replication};
-use crate::explain::why_vote;
-use crate::raft::{Index, RoleName, Rule, ServerId, Term, Timer};
-use crate::sim::{Client, ClientId, Event, EventId, EventKind, PacketName, Server};
-use crate::timeline::Run;
+use crate::sentences::why_vote;
+use wavetank_raft::{Index, RoleName, Rule, ServerId, Term, Timer};
+use wavetank_sim::{Client, ClientId, Event, EventId, EventKind, PacketName, Server};
+use wavetank_timeline::Run;
 
 /// The number of recent votes for which questions are offered.
 const VOTES_MAX: usize = 48;

@@ -4,12 +4,12 @@
 use super::answer::{AnswerDemonstrationRun, QuestionAnswer};
 use super::context::QuestionContext;
 use super::{RunQuestion, WhatIfDelivery};
-use crate::explain::{EventDescriptionContext, difference, sentence};
-use crate::i18n::{LocalizedTextArgument, say};
-use crate::sim::{Action, Event, EventId, EventKind, Packet, PacketContent, PacketName};
-use crate::timeline::compare::{FinalStateDifference, RunComparer};
-use crate::timeline::{RUN_US_MAX, Run};
+use crate::sentences::{EventDescriptionContext, difference, sentence};
 use std::sync::Arc;
+use wavetank_base::i18n::{LocalizedTextArgument, say};
+use wavetank_sim::{Action, Event, EventId, EventKind, Packet, PacketContent, PacketName};
+use wavetank_timeline::compare::{FinalStateDifference, RunComparer};
+use wavetank_timeline::{RUN_US_MAX, Run};
 
 /// How many election timeouts to simulate: enough for an election, but few enough that a delay still shows.
 const TIMEOUTS: u64 = 2;

@@ -1,15 +1,15 @@
 //! Tells the npm package's program what the links of a course need in order to work.
 
 use super::COURSE_FOLDER;
-use crate::i18n::say;
-use crate::learn::markdown::{Block, LinkTarget, parse_blocks};
-use crate::learn::page_address::{PageAddress, check_experiment_address, decode};
-use crate::learn::url_query;
-use crate::learn::what_if::{Transcript, editing};
 use crate::stage_range::StageRange;
 use serde::Serialize;
 use wasm_bindgen::prelude::wasm_bindgen;
+use wavetank_addresses::page_address::{PageAddress, check_experiment_address, decode};
+use wavetank_addresses::url_query;
+use wavetank_base::i18n::say;
 use wavetank_js::bridge::{JsResult, plain};
+use wavetank_lessons::markdown::{Block, LinkTarget, parse_blocks};
+use wavetank_scripts::what_if::{Transcript, editing};
 
 /// The lessons that the page generates. Those of the laboratory have a colon in their names.
 const GENERATED_LESSONS: [&str; 3] = ["quiz", "sort", "shared"];

@@ -1,9 +1,9 @@
 //! Judges what an item leads to, by its name or address alone.
 
 use super::OutlineItemKind;
-use crate::i18n::say;
-use crate::learn::page_address::{PageAddress, decode};
 use crate::stage_range::StageRange;
+use wavetank_addresses::page_address::{PageAddress, decode};
+use wavetank_base::i18n::say;
 
 /// Returns an item's target and kind. Only a link's address has percent escapes.
 pub fn classify(written: &str, is_link: bool) -> (String, OutlineItemKind) {

@@ -1,14 +1,14 @@
 //! The interface between a test run and the adapter for its servers under test.
 
-use crate::check::Violation;
-use crate::i18n::NameSpellingStyle;
 use crate::judge::GuestTestFinding;
-use crate::raft::ServerId;
-use crate::sim::Event;
-use crate::sim::guest_server_interface::{GuestStepInput, GuestStepResult};
-use crate::timeline::guest_steps::RecordedGuestSteps;
 use crate::timing::time_scale::GuestTimeScale;
 use crate::transcript_step::{FailureTranscriptStep, RecordedStepSummary};
+use wavetank_base::i18n::NameSpellingStyle;
+use wavetank_check::Violation;
+use wavetank_raft::ServerId;
+use wavetank_sim::Event;
+use wavetank_sim::guest_server_interface::{GuestStepInput, GuestStepResult};
+use wavetank_timeline::guest_steps::RecordedGuestSteps;
 
 /// Connects the servers under test to a simulated cluster, and collects the problems found in them.
 pub trait GuestHost: Send + 'static {

@@ -3,8 +3,6 @@
 
 use super::guest_host::GuestHost;
 use super::server_state::GuestServerState;
-use crate::check::Violation;
-use crate::i18n::{LocalizedText, LocalizedTextArgument, NameSpellingStyle};
 use crate::judge::{GuestTestFinding, StepCheckContext, explain_flood, judge};
 use crate::program::connection::{GuestConnection, describe_error};
 use crate::program::process::lock;
@@ -18,13 +16,9 @@ use crate::protocol::server_step_record::{
     DeclaredExtensions, ELECTION, GuestHandshake, GuestInput, GuestMessage, GuestStep, ReportedState, suffix,
 };
 use crate::protocol::used_names::UsedNames;
-use crate::raft::{self, DiskWrite, DurableState, Index, Message, MessageBody, ServerId, WriteToken};
 use crate::replay::replay_probe::ReplayProbe;
 use crate::replay::step_replay::{InputLog, ShownStep, StepLines};
-use crate::sim::guest_server_interface::{GuestStepInput, GuestStepResult};
-use crate::sim::{Event, EventId, EventKind, PacketContent, PacketName, RandomSamplePurpose, World, sample};
 use crate::stages_and_checks::{CourseStage, FindingSeverity, JudgeCheck, MistakeConsequence};
-use crate::timeline::guest_steps::{RecordedGuestStep, RecordedGuestSteps};
 use crate::timing::time_scale::GuestTimeScale;
 use crate::transcript_step::{FailureTranscriptStep, RecordedStepSummary, with_timestamp};
 use crate::transcript_text;
@@ -32,6 +26,14 @@ use crate::verdict_text::{join_clauses, say};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::{Arc, Mutex};
+use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, NameSpellingStyle};
+use wavetank_check::Violation;
+use wavetank_raft::{DiskWrite, DurableState, Index, Message, MessageBody, ServerId, WriteToken};
+use wavetank_sim::guest_server_interface::{GuestStepInput, GuestStepResult};
+use wavetank_sim::{
+    Event, EventId, EventKind, PacketContent, PacketName, RandomSamplePurpose, World, sample,
+};
+use wavetank_timeline::guest_steps::{RecordedGuestStep, RecordedGuestSteps};
 
 pub const STEPS_MAX: usize = 100_000;
 /// The most steps in a run, including the idle ticks of a server that polls its timeouts.
@@ -321,7 +323,7 @@ impl JsonProtocolGuestHost {
 
     fn step(&mut self, call: &GuestStepInput) -> Result<GuestStepResult, GuestTestFinding> {
         let (id, disk) = (call.server, &call.world.servers()[call.server.slot()].disk.durable);
-        if *call.input == raft::Input::Started {
+        if *call.input == wavetank_raft::Input::Started {
             self.servers.insert(id, GuestServerState::new(disk, self.servers.get(&id)));
         }
         let Some(mut server_state) = self.servers.remove(&id) else {
@@ -355,10 +357,12 @@ impl JsonProtocolGuestHost {
 
     fn input(&mut self, call: &GuestStepInput, server_state: &mut GuestServerState) -> Option<GuestInput> {
         Some(match call.input {
-            raft::Input::Started => GuestInput::Start,
-            raft::Input::Fired(timer) => GuestInput::Timer(server_state.fire(*timer, call.world.now_us())?),
-            raft::Input::Proposed(payloads) => GuestInput::Command(payloads.first()?.clone()),
-            raft::Input::Received(message) => {
+            wavetank_raft::Input::Started => GuestInput::Start,
+            wavetank_raft::Input::Fired(timer) => {
+                GuestInput::Timer(server_state.fire(*timer, call.world.now_us())?)
+            }
+            wavetank_raft::Input::Proposed(payloads) => GuestInput::Command(payloads.first()?.clone()),
+            wavetank_raft::Input::Received(message) => {
                 GuestInput::Message(self.incoming_message(message, call.event?)?)
             }
             _ => return None,
@@ -600,7 +604,7 @@ impl JsonProtocolGuestHost {
         }
         let log = suffix(&step.disk.log, log);
         if hard != step.disk.hard || log.is_some() {
-            report.effects.push(raft::Effect::Persist(DiskWrite {
+            report.effects.push(wavetank_raft::Effect::Persist(DiskWrite {
                 token: WriteToken(0),
                 hard: Some(hard),
                 snapshot: None,
@@ -626,7 +630,7 @@ impl JsonProtocolGuestHost {
         self.outgoing = sent.iter().map(written).collect();
         report
             .effects
-            .extend(sent.into_iter().map(|mail| raft::Effect::Send(for_world(&mail.message), None)));
+            .extend(sent.into_iter().map(|mail| wavetank_raft::Effect::Send(for_world(&mail.message), None)));
         Ok(report)
     }
 }

@@ -3,11 +3,11 @@
 
 use crate::judge::ServerObservations;
 use crate::protocol::server_step_record::{ELECTION, GuestEffect, GuestStep, ReportedState};
-use crate::raft::{self, DurableState, Index, ServerId, Timer, TimerRange};
-use crate::sim::guest_server_interface::GuestStepResult;
-use crate::sim::within;
 use crate::verdict_text::say;
 use std::collections::BTreeMap;
+use wavetank_raft::{DurableState, Index, ServerId, Timer, TimerRange};
+use wavetank_sim::guest_server_interface::GuestStepResult;
+use wavetank_sim::within;
 
 /// How many timers of a server may run at once.
 const TIMERS_MAX: usize = 100;
@@ -93,13 +93,13 @@ impl GuestServerState {
         &mut self,
         step: &GuestStep,
         draw: impl Fn(u64) -> u64,
-    ) -> Result<Vec<raft::Effect>, String> {
+    ) -> Result<Vec<wavetank_raft::Effect>, String> {
         let mut effects = Vec::new();
         let mut shared_changes = step.timer().is_some_and(|name| world_timer(name) == Timer::Custom);
         for (nth, effect) in (0..).zip(&step.effects) {
             match effect {
                 GuestEffect::Apply(index) => {
-                    effects.push(raft::Effect::Apply(*index.min(&self.state.log.last_index())));
+                    effects.push(wavetank_raft::Effect::Apply(*index.min(&self.state.log.last_index())));
                 }
                 GuestEffect::SetTimer(name, range) if world_timer(name) == Timer::Custom => {
                     self.timers
@@ -108,13 +108,13 @@ impl GuestServerState {
                 }
                 GuestEffect::SetTimer(name, range) => {
                     self.timers.insert(name.clone(), step.at_us + range.min_us);
-                    effects.push(raft::Effect::SetTimer(world_timer(name), *range));
+                    effects.push(wavetank_raft::Effect::SetTimer(world_timer(name), *range));
                 }
                 GuestEffect::CancelTimer(name) => {
                     self.timers.remove(name);
                     match world_timer(name) {
                         Timer::Custom => shared_changes = true,
-                        timer => effects.push(raft::Effect::CancelTimer(timer)),
+                        timer => effects.push(wavetank_raft::Effect::CancelTimer(timer)),
                     }
                 }
                 GuestEffect::Send(_) | GuestEffect::Save(_) => {}
@@ -128,12 +128,15 @@ impl GuestServerState {
         Ok(effects)
     }
 
-    fn shared_timer(&self, at_us: u64) -> raft::Effect {
+    fn shared_timer(&self, at_us: u64) -> wavetank_raft::Effect {
         self.earliest(|timer| timer == Timer::Custom).map_or(
-            raft::Effect::CancelTimer(Timer::Custom),
+            wavetank_raft::Effect::CancelTimer(Timer::Custom),
             |(_, due_us)| {
                 let length_us = due_us.saturating_sub(at_us).max(1);
-                raft::Effect::SetTimer(Timer::Custom, TimerRange { min_us: length_us, max_us: length_us })
+                wavetank_raft::Effect::SetTimer(
+                    Timer::Custom,
+                    TimerRange { min_us: length_us, max_us: length_us },
+                )
             },
         )
     }

@@ -3,22 +3,22 @@
 
 use super::guest_host::GuestHost;
 use super::protocol_host::{GuestUnderTest, JsonProtocolGuestHost};
-use crate::check::PropertyChecker;
-use crate::i18n::LocalizedTextArgument;
 use crate::judge::GuestTestFinding;
 use crate::program::process::lock;
 use crate::protocol::protocol_steps::GuestInputAndAnswer;
 use crate::protocol::server_step_record::GuestStep;
-use crate::raft::{Guard, ServerId, ServerSet};
-use crate::sim::guest_server_interface::{GuestDriver, GuestStepInput, GuestStepResult};
-use crate::sim::notation::ServerShorthand;
-use crate::sim::{Action, DynEventSink, Event, EventSink, Server, Setup, StepFactsForChecker, World};
 use crate::stages_and_checks::{FindingSeverity, JudgeCheck};
-use crate::timeline::guest_steps::GuestStart;
-use crate::timeline::{Recording, RunTimestamp, StartState, TimedAction, moment};
 use crate::timing::time_scale::GuestTimeScale;
 use std::fmt;
 use std::sync::{Arc, Mutex, MutexGuard};
+use wavetank_base::i18n::LocalizedTextArgument;
+use wavetank_check::PropertyChecker;
+use wavetank_raft::{Guard, ServerId, ServerSet};
+use wavetank_sim::guest_server_interface::{GuestDriver, GuestStepInput, GuestStepResult};
+use wavetank_sim::notation::ServerShorthand;
+use wavetank_sim::{Action, DynEventSink, Event, EventSink, Server, Setup, StepFactsForChecker, World};
+use wavetank_timeline::guest_steps::GuestStart;
+use wavetank_timeline::{Recording, RunTimestamp, StartState, TimedAction, moment};
 
 /// A simulated cluster with servers under test, and the actions applied to it so far.
 pub struct GuestTestRun<H = JsonProtocolGuestHost> {
@@ -65,7 +65,7 @@ impl<H: GuestHost> EventSink for TestRunObserver<H> {
 pub fn empty_followers(servers: u8) -> Vec<ServerShorthand> {
     let follower = |server| ServerShorthand {
         server,
-        role: Some(crate::raft::RoleName::Follower),
+        role: Some(wavetank_raft::RoleName::Follower),
         term: Default::default(),
         covered: 0,
         entries: Vec::new(),

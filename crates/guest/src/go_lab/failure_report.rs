@@ -8,14 +8,14 @@ use super::step_recorder::join_fields;
 use super::violation_cause::find_cause;
 use super::zero_based_server_names::ZeroBasedServerNames;
 use crate::cluster::guest_host::GuestHost;
-use crate::i18n::{DefaultNameSpelling, LocalizedText, NameSpellingStyle};
 use crate::protocol::server_step_record::GuestInput;
-use crate::raft::ServerId;
 use crate::report::failure_report::{FindingDescription, GuestTestFailure, PageVerdict};
 use crate::report::transcript::find_last_steps;
 use crate::stages_and_checks::{FindingSeverity, JudgeCheck};
 use crate::verdict_text::say;
 use std::collections::BTreeSet;
+use wavetank_base::i18n::{DefaultNameSpelling, LocalizedText, NameSpellingStyle};
+use wavetank_raft::ServerId;
 
 /// How many other broken rules a report mentions.
 const OTHER_RULES_SHOWN: usize = 3;

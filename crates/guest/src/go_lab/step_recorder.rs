@@ -3,14 +3,14 @@
 use super::protocol::command_conversion::command_number;
 use super::protocol::kit_protocol::{ApplyMessage, GoEffect, GoKitResponse, GoOwnField};
 use super::protocol::rpc_conversion::{RpcAsWritten, SentRpcMessage};
-use crate::i18n::{LocalizedText, NameSpellingStyle, all};
 use crate::protocol::printed_output::with_mark;
 use crate::protocol::server_step_record::{GuestInput, GuestStep};
-use crate::raft::ServerId;
-use crate::sim::EventId;
 use crate::transcript_step::{FailureTranscriptStep, RecordedStepSummary, with_timestamp};
 use crate::verdict_text::say;
 use std::collections::BTreeMap;
+use wavetank_base::i18n::{LocalizedText, NameSpellingStyle, all};
+use wavetank_raft::ServerId;
+use wavetank_sim::EventId;
 
 /// A step that did or printed something, or failed.
 pub struct RecordedLabStep {

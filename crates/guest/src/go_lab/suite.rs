@@ -10,20 +10,20 @@ use super::runs::course_tests::try_course_tests;
 use super::runs::fault_runs::{FAULTS_DURATION_US, sample_fault_run};
 use super::runs::timeout_probe::measure_timing;
 use super::zero_based_server_names::ZeroBasedServerNames;
-use crate::explore::for_seeds;
-use crate::i18n::LocalizedText;
 use crate::judge::GuestTestFinding;
 use crate::program::process::lock;
 use crate::program::program_pool::{GuestLauncher, ProgramPool};
 use crate::report::failure_report::{FindingListener, GuestTestFailure};
 use crate::report::stage_outcome::StageOutcome;
-use crate::sim::Digest;
 use crate::stages_and_checks::{FindingSeverity, JudgeCheck};
 use crate::timing::time_scale::GuestTimeScale;
 use crate::verdict_text::say;
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::{Arc, Mutex};
+use wavetank_base::i18n::LocalizedText;
+use wavetank_fuzz::for_seeds;
+use wavetank_sim::Digest;
 
 /// After a rule is broken, this many more fault runs look for a consequence, or for a clearer case.
 const RUNS_AFTER_ERROR: u64 = 25;

@@ -6,8 +6,8 @@ use super::cluster::host::GoLabHost;
 use super::protocol::command_conversion::command_payload;
 use super::step_recorder::RecordedLabStep;
 use crate::protocol::server_step_record::{GuestInput, GuestStep, common_prefix};
-use crate::raft::{Index, MessageBody, Term};
 use crate::stages_and_checks::JudgeCheck;
+use wavetank_raft::{Index, MessageBody, Term};
 
 /// Returns the clearest such rule, and among equals the first.
 pub fn find_cause<'a>(host: &'a GoLabHost, violation: &TimedFinding) -> Option<&'a TimedFinding> {

@@ -1,7 +1,7 @@
 //! Names servers as the Go lab does, which counts them from 0.
 
-use crate::i18n::NameSpellingStyle;
-use crate::raft::{MAX_SERVERS, ServerId};
+use wavetank_base::i18n::NameSpellingStyle;
+use wavetank_raft::{MAX_SERVERS, ServerId};
 
 /// Spells S1 as "server 0", and so on.
 pub struct ZeroBasedServerNames;
@@ -17,8 +17,8 @@ impl NameSpellingStyle for ZeroBasedServerNames {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::raft::ServerSet;
     use crate::verdict_text::concat_text;
+    use wavetank_raft::ServerSet;
 
     #[test]
     fn only_server_arguments_are_renumbered() {

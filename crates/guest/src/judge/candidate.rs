@@ -2,13 +2,13 @@
 
 use super::deferred_obligations::DeferrableObligation;
 use super::{GuestStepChecker, server_or_nobody};
-use crate::i18n::{LocalizedText, all};
 use crate::protocol::server_step_record::GuestInput;
-use crate::raft::{Message, MessageBody, RoleName, ServerId};
 use crate::stages_and_checks::JudgeCheck;
 use crate::transcript_text::role;
 use crate::verdict_text::{join_clauses, say, with_hint};
 use std::collections::BTreeSet;
+use wavetank_base::i18n::{LocalizedText, all};
+use wavetank_raft::{Message, MessageBody, RoleName, ServerId};
 
 /// A kind of reply that adds no vote, but that a server may count by mistake.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -3,12 +3,12 @@
 //! before its deadline. Some are optional: they only make a step test wait for the work.
 
 use super::GuestStepChecker;
-use crate::i18n::{LocalizedText, all};
 use crate::protocol::server_step_record::{ELECTION, GuestInput, StepKey, UnansweredRequest};
-use crate::raft::{AppendOutcome, MessageBody, RoleName, ServerId};
 use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
 use crate::verdict_text::{say, with_hint};
 use std::collections::BTreeSet;
+use wavetank_base::i18n::{LocalizedText, all};
+use wavetank_raft::{AppendOutcome, MessageBody, RoleName, ServerId};
 
 /// How many unanswered requests are kept. A server that refuses silently leaves some unanswered forever.
 const OPEN_MAX: usize = 1000;

@@ -2,10 +2,10 @@
 
 use super::GuestTestFinding;
 use crate::protocol::server_step_record::{GuestEffect, GuestInput, GuestStep};
-use crate::raft::{AppendOutcome, MessageBody};
 use crate::stages_and_checks::{JudgeCheck, LineFocus};
 use crate::verdict_text::say;
 use std::collections::{BTreeMap, BTreeSet};
+use wavetank_raft::{AppendOutcome, MessageBody};
 
 /// Returns a variant of `verdict-flood` and a name for the step's input, if the step sends more than a reply.
 fn name_trigger(step: &GuestStep) -> Option<(&'static str, &str)> {

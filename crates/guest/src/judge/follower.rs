@@ -2,12 +2,12 @@
 
 use super::deferred_obligations::DeferrableObligation;
 use super::{GuestStepChecker, last_entry};
-use crate::i18n::LocalizedText;
 use crate::protocol::server_step_record::common_prefix;
-use crate::raft::{AppendOutcome, Entry, Index, Log, Message, MessageBody, RoleName, ServerId, Term};
 use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
 use crate::transcript_text::terms;
 use crate::verdict_text::{say, with_hint};
+use wavetank_base::i18n::LocalizedText;
+use wavetank_raft::{AppendOutcome, Entry, Index, Log, Message, MessageBody, RoleName, ServerId, Term};
 
 struct ReceivedAppendEntries<'a> {
     leader: ServerId,

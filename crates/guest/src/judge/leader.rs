@@ -3,14 +3,14 @@
 
 use super::deferred_obligations::DeferrableObligation;
 use super::{GuestStepChecker, last_entry};
-use crate::i18n::all;
 use crate::protocol::server_step_record::{
     GuestEffect, GuestInput, GuestMessage, ReportedState, common_prefix,
 };
-use crate::raft::{AppendOutcome, Entry, Index, Message, MessageBody, Payload, RoleName, ServerId};
 use crate::stages_and_checks::{JudgeCheck, LineFocus, MistakeConsequence};
 use crate::transcript_text::{role, terms};
 use crate::verdict_text::{say, with_hint};
+use wavetank_base::i18n::all;
+use wavetank_raft::{AppendOutcome, Entry, Index, Message, MessageBody, Payload, RoleName, ServerId};
 
 /// A reply to AppendEntries.
 #[derive(Clone, Copy)]

@@ -1,12 +1,12 @@
 //! Checks that persistent state is saved before a message reveals it, and is restored after a restart.
 
 use super::{GuestStepChecker, server_or_nobody};
-use crate::i18n::LocalizedText;
 use crate::protocol::server_step_record::{GuestEffect, GuestInput, GuestMessage, common_prefix};
-use crate::raft::{AppendOutcome, DurableState, Index, MessageBody, RoleName, Term};
 use crate::stages_and_checks::JudgeCheck;
 use crate::transcript_text::{role, terms};
 use crate::verdict_text::say;
+use wavetank_base::i18n::LocalizedText;
+use wavetank_raft::{AppendOutcome, DurableState, Index, MessageBody, RoleName, Term};
 
 impl GuestStepChecker<'_> {
     pub(super) fn check_restored_state(&mut self) {

@@ -2,10 +2,10 @@
 
 use super::GuestStepChecker;
 use crate::protocol::server_step_record::{GuestEffect, GuestInput};
-use crate::raft::{Index, MessageBody, Payload, RoleName, Term};
 use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
 use crate::transcript_text::role;
 use crate::verdict_text::say;
+use wavetank_raft::{Index, MessageBody, Payload, RoleName, Term};
 
 impl GuestStepChecker<'_> {
     /// Returns the term of the received message. `None` for a PreVote or its grant, whose term is only

@@ -2,10 +2,10 @@
 
 use super::GuestStepChecker;
 use crate::protocol::server_step_record::{ELECTION, GuestEffect, GuestInput};
-use crate::raft::{Message, MessageBody, RoleName};
 use crate::stages_and_checks::{CheckSubject, JudgeCheck, LineFocus, MistakeConsequence};
 use crate::transcript_text::role;
 use crate::verdict_text::say;
+use wavetank_raft::{Message, MessageBody, RoleName};
 
 impl GuestStepChecker<'_> {
     pub(super) fn check_timers(&mut self) {

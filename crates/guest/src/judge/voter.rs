@@ -2,11 +2,11 @@
 
 use super::deferred_obligations::DeferrableObligation;
 use super::{GuestStepChecker, last_entry, server_or_nobody};
-use crate::i18n::LocalizedText;
 use crate::protocol::server_step_record::GuestInput;
-use crate::raft::{Index, Message, MessageBody, ServerId, Term};
 use crate::stages_and_checks::{JudgeCheck, MistakeConsequence};
 use crate::verdict_text::{say, with_hint};
+use wavetank_base::i18n::LocalizedText;
+use wavetank_raft::{Index, Message, MessageBody, ServerId, Term};
 
 /// Term and index of a log's last entry. The greater one is more up-to-date (§5.4.1).
 type LastLogPosition = (Term, Index);

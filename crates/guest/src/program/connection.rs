@@ -3,7 +3,6 @@
 
 use super::process::{GuestLineTransport, LINE_MAX, describe_long_line};
 use super::program_pool::PooledConnection;
-use crate::i18n::LocalizedText;
 use crate::protocol::codec::excerpt;
 use crate::protocol::printed_output::PRINTED_MAX;
 use crate::protocol::server_step_record::GuestHandshake;
@@ -11,6 +10,7 @@ use crate::stages_and_checks::JudgeCheck;
 use crate::verdict_text::say;
 use serde_json::Value;
 use std::time::{Duration, Instant};
+use wavetank_base::i18n::LocalizedText;
 
 /// A running program under test that has completed its handshake.
 pub struct GuestConnection {

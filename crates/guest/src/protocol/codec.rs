@@ -8,15 +8,15 @@ use super::server_step_record::{
     UnansweredRequest,
 };
 use super::used_names::UsedNames;
-use crate::kv::{KvCommand, Op};
-use crate::raft::{
-    AppendOutcome, DurableState, Entry, HardState, HeartbeatRound, Index, Log, Message, MessageBody, Payload,
-    RoleName, ServerId, Term, TimerRange,
-};
 use crate::stages_and_checks::{CheckSubject, LineFocus};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, HashMap, VecDeque};
 use std::sync::Arc;
+use wavetank_raft::{
+    AppendOutcome, DurableState, Entry, HardState, HeartbeatRound, Index, Log, Message, MessageBody, Payload,
+    RoleName, ServerId, Term, TimerRange,
+};
+use wavetank_sim::kv::{KvCommand, Op};
 
 const VERSION: u64 = 1;
 const NUMBER_MAX: u64 = 1_000_000_000;

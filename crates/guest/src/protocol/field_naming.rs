@@ -1,6 +1,6 @@
 //! Spells Figure 2's field names as the learner's programming language does, such as `voted_for` in Python.
 
-use crate::i18n::NameSpellingStyle;
+use wavetank_base::i18n::NameSpellingStyle;
 
 /// Figure 2's names, and JSON's constants, as Python spells them.
 const PYTHON_NAMES: [(&str, &str); 14] = [

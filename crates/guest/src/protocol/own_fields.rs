@@ -1,10 +1,10 @@
 //! The fields that a server under test has besides those of Figure 2. They are shown, and never judged.
 
 use super::codec::excerpt;
-use crate::i18n::LocalizedText;
 use crate::verdict_text::say;
 use serde_json::Value;
 use std::collections::BTreeMap;
+use wavetank_base::i18n::LocalizedText;
 
 /// How many fields are described at once.
 const FIELDS_SHOWN: usize = 20;

@@ -1,8 +1,8 @@
 //! Limits what a server under test prints, and marks where it is cut.
 
-use crate::i18n::LocalizedText;
 use crate::verdict_text::say;
 use serde_json::Value;
+use wavetank_base::i18n::LocalizedText;
 
 /// How many characters are kept of what a step prints, and of an error. The kits stop collecting a little
 /// later (`kits/python/output.py`, `kits/wavetank.mjs`), so change them together with this.

@@ -3,9 +3,9 @@
 use super::own_fields::OwnFields;
 use super::printed_output::with_mark;
 use super::server_step_record::{GuestInput, GuestStep};
-use crate::raft::ServerId;
-use crate::sim::EventId;
 use crate::verdict_text::say;
+use wavetank_raft::ServerId;
+use wavetank_sim::EventId;
 
 /// How many idle ticks that print are kept in a run.
 const PRINTING_TICKS_MAX: usize = 20_000;

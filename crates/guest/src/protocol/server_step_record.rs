@@ -2,13 +2,13 @@
 
 use super::field_naming::FieldNaming;
 use super::used_names::UsedNames;
-use crate::raft::{
-    DurableState, HardState, Index, Log, LogSuffix, Message, MessageBody, Payload, RoleName, ServerId, Term,
-    TimerRange,
-};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use wavetank_raft::{
+    DurableState, HardState, Index, Log, LogSuffix, Message, MessageBody, Payload, RoleName, ServerId, Term,
+    TimerRange,
+};
 
 /// The name that a server under test must give to its election timer.
 pub const ELECTION: &str = "election";

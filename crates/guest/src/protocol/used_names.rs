@@ -1,10 +1,10 @@
 //! Collects the keys and message types in a guest's answers, so that a failure can name those that Wavetank
 //! ignored. The protocol allows unknown names, so a misspelt one otherwise looks like a mistake in Raft.
 
-use crate::i18n::{LocalizedText, all};
 use crate::verdict_text::say;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
+use wavetank_base::i18n::{LocalizedText, all};
 use wavetank_base::spelling::{nearest, shortened_to};
 
 /// How many unknown names are kept of each kind of object, and how many of them one sentence lists.

@@ -1,6 +1,5 @@
 //! The lines that a guest ran in one step, read from the `ran` of its answer, and what can be said about them.
 
-use crate::i18n::{LocalizedText, all};
 use crate::protocol::codec::excerpt;
 use crate::protocol::field_naming::FieldNaming;
 use crate::protocol::server_step_record::ELECTION;
@@ -9,6 +8,7 @@ use crate::verdict_text::say;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
+use wavetank_base::i18n::{LocalizedText, all};
 
 /// How many notes a line gets. One in a loop may have many.
 const NOTES_MAX: usize = 4;

@@ -3,11 +3,11 @@
 //! not sent.
 
 use super::step_replay::digest_answer;
-use crate::i18n::LocalizedText;
 use crate::program::connection::GuestConnection;
-use crate::sim::Digest;
 use crate::verdict_text::say;
 use serde_json::Value;
+use wavetank_base::i18n::LocalizedText;
+use wavetank_sim::Digest;
 
 /// How many of a run's first inputs are kept.
 const INPUTS_MAX: usize = 5000;

@@ -4,11 +4,11 @@
 use super::line_trace::{LineFact, LineTrace, MarkedLine};
 use crate::program::connection::GuestConnection;
 use crate::protocol::own_fields::OwnFields;
-use crate::raft::{ServerId, ServerSet};
-use crate::sim::Digest;
 use crate::stages_and_checks::LineFocus;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use wavetank_raft::{ServerId, ServerSet};
+use wavetank_sim::Digest;
 
 /// A step of a learner's server, as it is shown beside the code.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -2,8 +2,8 @@
 
 use crate::judge::GuestTestFinding;
 use crate::protocol::server_step_record::{GuestInput, GuestStep};
-use crate::raft::{AppendOutcome, Index, MessageBody, RoleName, ServerId, ServerSet};
 use crate::stages_and_checks::{CheckSubject, FindingSeverity, JudgeCheck, LineFocus};
+use wavetank_raft::{AppendOutcome, Index, MessageBody, RoleName, ServerId, ServerSet};
 
 /// Returns the step that should have acted and what to look for in its lines, unless that is the server's last step.
 pub fn find_deciding_step<'a>(

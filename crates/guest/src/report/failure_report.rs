@@ -6,20 +6,20 @@ use super::print_samples::describe_top_level;
 use super::transcript::{describe_faults, describe_step, find_last_prints, find_last_steps, write_whole_run};
 use crate::cluster::guest_host::GuestHost;
 use crate::cluster::test_cluster_run::GuestTestRun;
-use crate::explain::CaptionText;
-use crate::i18n::{DefaultNameSpelling, NameSpellingStyle};
 use crate::judge::GuestTestFinding;
 use crate::program::connection::GuestConnection;
 use crate::protocol::server_step_record::{GuestHandshake, GuestInput};
 use crate::replay::line_trace::{LineFact, write_marks};
 use crate::replay::step_replay::{InputLog, ShownStep, StepLines};
-use crate::sim::EventId;
 use crate::stages_and_checks::{CheckSubject, FindingSeverity, JudgeCheck, LineFocus};
-use crate::timeline::{Caption, RunDocument};
 use crate::transcript_step::FailureTranscriptStep;
 use crate::verdict_text::say;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
+use wavetank_base::i18n::{DefaultNameSpelling, NameSpellingStyle};
+use wavetank_explain::sentences::CaptionText;
+use wavetank_sim::EventId;
+use wavetank_timeline::{Caption, RunDocument};
 
 /// Is told of an error as soon as a test finds it, with the test's name. Any thread may call it, so the order
 /// varies, and the final verdict may be about another error.

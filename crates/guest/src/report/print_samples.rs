@@ -3,9 +3,9 @@
 use super::transcript::describe_step;
 use crate::cluster::guest_host::GuestHost;
 use crate::cluster::test_cluster_run::GuestTestRun;
-use crate::i18n::LocalizedText;
 use crate::transcript_step::FailureTranscriptStep;
 use crate::verdict_text::say;
+use wavetank_base::i18n::LocalizedText;
 
 /// How many different outputs of passed tests are shown. One more is kept, which tells that some are missing.
 pub const PRINT_SAMPLES_SHOWN: usize = 100;

@@ -3,10 +3,10 @@
 
 use crate::judge::GuestTestFinding;
 use crate::protocol::server_step_record::{GuestInput, GuestStep, common_prefix};
-use crate::raft::{MessageBody, RoleName, ServerSet};
 use crate::stages_and_checks::{CourseStage, FindingSeverity, JudgeCheck};
 use crate::verdict_text::say;
 use std::collections::BTreeSet;
+use wavetank_raft::{MessageBody, RoleName, ServerSet};
 
 /// A situation that the tests must drive a server into, such as leading a second term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,14 +2,14 @@
 
 use crate::cluster::guest_host::GuestHost;
 use crate::cluster::test_cluster_run::GuestTestRun;
-use crate::explain::action_message;
-use crate::i18n::{LocalizedTextArgument, NameSpellingStyle, all};
-use crate::raft::{ServerId, ServerSet};
-use crate::sim::{Action, EventId};
-use crate::timeline::TimedAction;
 use crate::transcript_step::{FailureTranscriptStep, RecordedStepSummary, with_timestamp};
 use crate::verdict_text::{in_braces, say};
 use std::collections::BTreeSet;
+use wavetank_base::i18n::{LocalizedTextArgument, NameSpellingStyle, all};
+use wavetank_explain::sentences::action_message;
+use wavetank_raft::{ServerId, ServerSet};
+use wavetank_sim::{Action, EventId};
+use wavetank_timeline::TimedAction;
 
 /// How many of a server's last steps a report lists, and how many of the last steps that printed.
 const STEPS_SHOWN: usize = 4;

@@ -5,11 +5,11 @@ use super::fault_script::{FaultRunSubject, GuestFaultScript};
 use super::liveness::{SECOND_US, replicate};
 use crate::cluster::protocol_host::{GuestUnderTest, JsonProtocolGuestHost};
 use crate::cluster::test_cluster_run::{GuestTestRun, empty_followers};
-use crate::raft::ServerSet;
-use crate::sim::chaos::{self, perturb_message};
-use crate::sim::{Action, Seed, Setup, SimOptions, Workload};
 use crate::stages_and_checks::CourseStage;
-use crate::timeline::Recording;
+use wavetank_raft::ServerSet;
+use wavetank_sim::chaos::{self, perturb_message};
+use wavetank_sim::{Action, Seed, Setup, SimOptions, Workload};
+use wavetank_timeline::Recording;
 
 /// How long a run injects faults, before scaling to the tested server's election timeout.
 pub const FAULTS_DURATION_US: u64 = 4 * SECOND_US;

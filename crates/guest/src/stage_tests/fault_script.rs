@@ -2,11 +2,11 @@
 
 use crate::cluster::guest_host::GuestHost;
 use crate::cluster::test_cluster_run::GuestTestRun;
-use crate::explore::shrink_with;
-use crate::sim::Setup;
-use crate::sim::chaos::heal_all;
 use crate::stages_and_checks::JudgeCheck;
-use crate::timeline::{Recording, RunTimestamp, StartState, TimedAction};
+use wavetank_fuzz::shrink_with;
+use wavetank_sim::Setup;
+use wavetank_sim::chaos::heal_all;
+use wavetank_timeline::{Recording, RunTimestamp, StartState, TimedAction};
 
 /// Shrinking ends after this many steps of the servers, which take a few seconds.
 const SHRINK_STEPS_MAX: u64 = 60_000;

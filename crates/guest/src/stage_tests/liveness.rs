@@ -5,15 +5,15 @@
 
 use crate::cluster::guest_host::GuestHost;
 use crate::cluster::test_cluster_run::GuestTestRun;
-use crate::i18n::{LocalizedText, all};
 use crate::judge::GuestTestFinding;
-use crate::kv::{KvCommand, Op};
 use crate::protocol::server_step_record::common_prefix;
-use crate::raft::{Index, Payload, ServerId, Term};
-use crate::sim::{Action, Server};
 use crate::stages_and_checks::{FindingSeverity, JudgeCheck};
 use crate::transcript_text::terms;
 use crate::verdict_text::{say, with_hint};
+use wavetank_base::i18n::{LocalizedText, all};
+use wavetank_raft::{Index, Payload, ServerId, Term};
+use wavetank_sim::kv::{KvCommand, Op};
+use wavetank_sim::{Action, Server};
 
 pub const SECOND_US: u64 = 1_000_000;
 // These times suit the paper's election timeouts, and are scaled to the tested server's.

@@ -11,9 +11,9 @@ pub use stage_scenes::play_stage_scene;
 
 use crate::cluster::protocol_host::GuestUnderTest;
 use crate::cluster::test_cluster_run::GuestTestRun;
-use crate::i18n::LocalizedText;
 use crate::stages_and_checks::CourseStage;
 use crate::verdict_text::say;
+use wavetank_base::i18n::LocalizedText;
 
 /// A scripted test of a cluster in simulated time.
 pub struct TestScenario {

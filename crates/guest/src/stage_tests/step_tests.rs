@@ -8,12 +8,12 @@ mod random_cases;
 use crate::cluster::protocol_host::GuestUnderTest;
 use crate::cluster::server_state::GuestServerState;
 use crate::cluster::test_cluster_run::GuestTestRun;
-use crate::kv::Op;
-use crate::raft::{Index, RoleName, ServerId, ServerSet, Timer};
-use crate::sim::notation::{self, ServerShorthand};
-use crate::sim::{Action, Endpoint, PacketName, Setup};
 use crate::stages_and_checks::JudgeCheck;
 use std::collections::BTreeMap;
+use wavetank_raft::{Index, RoleName, ServerId, ServerSet, Timer};
+use wavetank_sim::kv::Op;
+use wavetank_sim::notation::{self, ServerShorthand};
+use wavetank_sim::{Action, Endpoint, PacketName, Setup};
 
 /// How long a step test waits for the server under test, in multiples of its longest election timeout.
 const WAITED_TIMEOUTS: u64 = 3;

@@ -2,8 +2,8 @@
 //! test.
 
 use super::unsupported_timeout::{SUPPORTED_TIMEOUTS, UnsupportedTimeout};
-use crate::raft::{Options, TimerRange};
-use crate::sim::{Action, NetworkLinkOptions, SimOptions};
+use wavetank_raft::{Options, TimerRange};
+use wavetank_sim::{Action, NetworkLinkOptions, SimOptions};
 
 /// The election timeouts of the paper (§5.2).
 const PAPER: TimerRange = TimerRange { min_us: 150_000, max_us: 300_000 };

@@ -6,10 +6,10 @@ use super::unsupported_timeout::{SUPPORTED_TIMEOUTS, UnsupportedTimeout};
 use crate::program::connection::GuestConnection;
 use crate::protocol::codec::timer_range;
 use crate::protocol::server_step_record::ELECTION;
-use crate::raft::TimerRange;
 use crate::stages_and_checks::CourseStage;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use wavetank_raft::TimerRange;
 
 /// How often the server is started. One that randomises its own timeouts shows their range only over several
 /// samples.

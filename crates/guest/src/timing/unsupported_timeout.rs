@@ -1,10 +1,10 @@
 //! Names an election timeout to which the tests can't be scaled, as happens when it has the wrong unit.
 
-use crate::i18n::LocalizedText;
 use crate::judge::GuestTestFinding;
-use crate::raft::TimerRange;
 use crate::stages_and_checks::{FindingSeverity, JudgeCheck};
 use crate::verdict_text::{say, with_hint};
+use wavetank_base::i18n::LocalizedText;
+use wavetank_raft::TimerRange;
 
 /// The range of election timeouts to which the tests can be scaled.
 pub const SUPPORTED_TIMEOUTS: TimerRange = TimerRange { min_us: 5000, max_us: 10_000_000 };

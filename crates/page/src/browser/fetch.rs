@@ -2,8 +2,8 @@
 
 use super::host;
 use wavetank_base::i18n::say;
-use wavetank_formats::import;
-use wavetank_sim::timeline::TEXT_MAX;
+use wavetank_interop::import;
+use wavetank_timeline::TEXT_MAX;
 
 /// Fetches a text file, by its path relative to the page. An error is a message for the user.
 pub async fn text(path: &str) -> Result<String, String> {

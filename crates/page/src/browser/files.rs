@@ -6,7 +6,7 @@ use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_formats::import;
+use wavetank_interop::import;
 use web_sys::{Blob, DataTransfer, File, FileList, HtmlElement, Url};
 
 #[must_use]

@@ -8,8 +8,8 @@ use js_sys::{Array, Function, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use wavetank_base::i18n::say;
-use wavetank_sim::timeline::RunDocument;
-use wavetank_sim::timeline::link::{link_of, link_of_code, link_of_lesson};
+use wavetank_timeline::RunDocument;
+use wavetank_timeline::link::{link_of, link_of_code, link_of_lesson};
 use web_sys::{ReadableWritablePair, Response};
 
 /// Returns the URL fragment (`w1.…`) of the document's open branch.

@@ -8,7 +8,7 @@ use crate::browser::hooks::clone;
 use crate::labels::clause_to_sentence;
 use crate::state::hooks::{use_page, use_run_store, use_view_of};
 use wavetank_base::i18n::LocalizedText;
-use wavetank_sim::sim::Action;
+use wavetank_sim::Action;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]

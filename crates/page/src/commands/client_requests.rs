@@ -15,12 +15,12 @@ use crate::labels;
 use crate::state::run_store::{NoticeKind, RunStore, sides};
 use wasm_bindgen::JsCast;
 use wavetank_base::i18n::say;
-use wavetank_explain::explain::{EventDescriptionContext, sentence};
-use wavetank_learn::console::{Command, FieldLine, ParsedClientRequest, other_meaning};
+use wavetank_console::{Command, FieldLine, ParsedClientRequest, other_meaning};
+use wavetank_explain::sentences::{EventDescriptionContext, sentence};
 use wavetank_raft::{ReadMode, ServerId};
 use wavetank_sim::kv::Op;
-use wavetank_sim::sim::{Action, ClientId, Server};
-use wavetank_sim::timeline::Run;
+use wavetank_sim::{Action, ClientId, Server};
+use wavetank_timeline::Run;
 use web_sys::HtmlInputElement;
 
 /// Who sends a request, and where.

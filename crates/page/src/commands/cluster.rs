@@ -9,7 +9,7 @@ use crate::state::run_store::membership::displayed_configuration;
 use wavetank_base::collections::by_key;
 use wavetank_base::i18n::{all, say};
 use wavetank_raft::{ServerId, ServerSet};
-use wavetank_sim::sim::{Action, Server, World};
+use wavetank_sim::{Action, Server, World};
 
 const CLUSTER: PageCommand = PageCommand { location: CommandButtonLocation::Explore, ..DEFAULTS };
 

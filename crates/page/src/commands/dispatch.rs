@@ -6,11 +6,11 @@
 use super::lesson_restrictions::{check_allowed, updates_links};
 use crate::state::run_store::{NoticeKind, RunStore};
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::console::{Command, ConsoleOutput, ConsoleShell};
-use wavetank_learn::learn::what_if::moves;
-use wavetank_sim::sim::sites::list_link_updates;
-use wavetank_sim::sim::{Action, ActionRefusal, EventId, World};
-use wavetank_sim::timeline::{Run, RunDriver, RunTimestamp, Timeline};
+use wavetank_console::{Command, ConsoleOutput, ConsoleShell};
+use wavetank_scripts::what_if::moves;
+use wavetank_sim::sites::list_link_updates;
+use wavetank_sim::{Action, ActionRefusal, EventId, World};
+use wavetank_timeline::{Run, RunDriver, RunTimestamp, Timeline};
 
 /// Returns why an action would be refused now, or `None` if it would be applied.
 #[must_use]

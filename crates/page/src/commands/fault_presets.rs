@@ -4,7 +4,7 @@ use super::CommandEffect::Actions;
 use super::CommandLabelSource::Fixed;
 use super::{CommandButtonLocation, DEFAULTS, PageCommand};
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::fault_presets::FAULT_PRESETS;
+use wavetank_examples::fault_presets::FAULT_PRESETS;
 
 /// Defines the command that chooses the preset at index `AT` of [`FAULT_PRESETS`].
 const fn preset_command<const AT: usize>(name: &'static str) -> PageCommand {

@@ -4,10 +4,10 @@ use super::member_changes::{add_server, remove_server};
 use super::{dispatch_action, dispatch_actions, execute_console_line};
 use crate::state::run_store::membership::displayed_configuration;
 use crate::state::run_store::{NoAutosave, NoticeKind, RunStore, sides};
-use wavetank_learn::console::ConsoleShell;
+use wavetank_console::ConsoleShell;
 use wavetank_raft::{ConfigChange, ServerId, ServerSet};
-use wavetank_sim::sim::{Action, Setup};
-use wavetank_sim::timeline::{BRANCHES_MAX, Run, SeekTarget, StartState, Timeline};
+use wavetank_sim::{Action, Setup};
+use wavetank_timeline::{BRANCHES_MAX, Run, SeekTarget, StartState, Timeline};
 
 fn s(number: u8) -> ServerId {
     ServerId::new(number).unwrap()
@@ -30,7 +30,7 @@ fn execute(run_store: &RunStore, commands: &str) {
                     run_store,
                     &mut ConsoleShell::default(),
                     line,
-                    wavetank_learn::console::parse(line),
+                    wavetank_console::parse(line),
                 )
             }
         }

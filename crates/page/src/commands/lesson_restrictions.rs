@@ -3,8 +3,8 @@
 use crate::state::run_store::RunStore;
 use std::rc::Rc;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::lesson::LessonTask;
-use wavetank_sim::sim::{Action, ActionRefusal};
+use wavetank_lessons::LessonTask;
+use wavetank_sim::{Action, ActionRefusal};
 
 /// The commands and actions that a step of a lesson allows.
 pub struct LessonAllowedCommands {

@@ -3,11 +3,11 @@
 use super::dispatch::{Steps, try_steps};
 use crate::state::run_store::{NoticeKind, RunStore, sides};
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_explain::explain::reached;
+use wavetank_explain::sentences::reached;
 use wavetank_raft::{ConfigChange, Rule, ServerId};
 use wavetank_sim::kv::Op;
-use wavetank_sim::sim::{Action, ActionRefusal, World};
-use wavetank_sim::timeline::RUN_US_MAX;
+use wavetank_sim::{Action, ActionRefusal, World};
+use wavetank_timeline::RUN_US_MAX;
 
 /// How many of the longest election timeouts a change waits for a leader that can take it.
 const PATIENCE: u64 = 20;

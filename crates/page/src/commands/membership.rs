@@ -13,7 +13,7 @@ use crate::state::run_store::membership::displayed_configuration;
 use crate::state::run_store::{NoticeKind, SelectedItem};
 use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, say};
 use wavetank_raft::{ConfigChange, ServerId};
-use wavetank_sim::sim::{Action, ActionRefusal, World};
+use wavetank_sim::{Action, ActionRefusal, World};
 
 const MEMBERSHIP: PageCommand = PageCommand {
     target_kind: CommandTargetKind::Server,

@@ -10,7 +10,7 @@ use crate::state::run_store::sides::cut_links;
 use crate::state::run_store::{NoticeKind, SelectedItem};
 use wavetank_base::i18n::{LocalizedTextArgument, say};
 use wavetank_raft::ServerId;
-use wavetank_sim::sim::{Action, Endpoint, PacketName, World};
+use wavetank_sim::{Action, Endpoint, PacketName, World};
 
 const MESSAGE: PageCommand = PageCommand {
     target_kind: CommandTargetKind::Message,

@@ -15,9 +15,9 @@ use crate::state::run_store::{RunAuthor, SelectedItem};
 use crate::state::setup::screen_route::ScreenRoute;
 use wasm_bindgen::JsCast;
 use wavetank_base::i18n::say;
-use wavetank_explore::measure::Experiment;
-use wavetank_sim::sim::Setup;
-use wavetank_sim::timeline::StartState;
+use wavetank_experiments::Experiment;
+use wavetank_sim::Setup;
+use wavetank_timeline::StartState;
 use web_sys::HtmlElement;
 
 const HEADER: PageCommand = PageCommand { location: CommandButtonLocation::Header, ..DEFAULTS };

@@ -7,7 +7,7 @@ use super::{
 };
 use crate::widgets::frame::BACK_ICON;
 use wavetank_base::i18n::say;
-use wavetank_sim::timeline::{JumpEventKind, Timeline};
+use wavetank_timeline::{JumpEventKind, Timeline};
 
 /// The factor by which a shortcut changes the speed.
 const SPEED_FACTOR: f64 = 1.3;

@@ -4,8 +4,8 @@ use super::CommandEffect::Actions;
 use super::CommandLabelSource::Fixed;
 use super::{CommandButtonLocation, DEFAULTS, PageCommand};
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::fault_presets::{CALM, FaultPreset};
-use wavetank_sim::sim::{Action, NetworkLinkOptions, SimOptions, World};
+use wavetank_examples::fault_presets::{CALM, FaultPreset};
+use wavetank_sim::{Action, NetworkLinkOptions, SimOptions, World};
 
 fn without_loss(link: NetworkLinkOptions) -> NetworkLinkOptions {
     NetworkLinkOptions { loss_ppm: 0, duplicate_ppm: 0, ..link }
@@ -65,8 +65,8 @@ pub const COMMANDS: &[PageCommand] = &[PageCommand {
 mod tests {
     use super::*;
     use wavetank_raft::{ServerId, TimerRange};
-    use wavetank_sim::sim::{ScheduledFaultKind, Setup};
-    use wavetank_sim::timeline::Run;
+    use wavetank_sim::{ScheduledFaultKind, Setup};
+    use wavetank_timeline::Run;
 
     #[test]
     fn every_lasting_fault_is_found_and_ended() {

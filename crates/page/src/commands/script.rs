@@ -10,9 +10,9 @@ use crate::state::page_handle::PageHandle;
 use crate::state::page_state::{PageDisplayMode, PageStateChange};
 use crate::state::run_store::{NoticeKind, RoundDraft, RoundKind, SelectedItem};
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::what_if::{editing, moves, start};
 use wavetank_raft::ServerSet;
-use wavetank_sim::sim::Server;
+use wavetank_scripts::what_if::{editing, moves, start};
+use wavetank_sim::Server;
 
 const ROUND: PageCommand = PageCommand {
     target_kind: CommandTargetKind::Server,

@@ -3,10 +3,10 @@
 use super::member_changes::remove_server;
 use super::{dispatch_action, dispatch_actions, execute_console_line};
 use crate::state::run_store::{NoAutosave, RoundDraft, RoundKind, RunStore, sides};
-use wavetank_learn::console::{ConsoleShell, parse};
+use wavetank_console::{ConsoleShell, parse};
 use wavetank_raft::{ServerId, ServerSet};
-use wavetank_sim::sim::{Action, Setup};
-use wavetank_sim::timeline::StartState;
+use wavetank_sim::{Action, Setup};
+use wavetank_timeline::StartState;
 
 fn s(number: u8) -> ServerId {
     ServerId::new(number).unwrap()

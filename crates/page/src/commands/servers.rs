@@ -13,7 +13,7 @@ use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, say};
 use wavetank_explain::layout::term_history::sides;
 use wavetank_raft::{Index, Payload, ServerId, ServerSet, Timer, TimerRange};
 use wavetank_sim::kv::{KvCommand, Op};
-use wavetank_sim::sim::{Action, Server, World};
+use wavetank_sim::{Action, Server, World};
 
 /// How long a write takes on a slow disk.
 const SLOW: TimerRange = TimerRange { min_us: 100_000, max_us: 200_000 };
@@ -402,8 +402,8 @@ pub const COMMANDS: &[PageCommand] = &[
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wavetank_sim::sim::Setup;
-    use wavetank_sim::timeline::Run;
+    use wavetank_sim::Setup;
+    use wavetank_timeline::Run;
 
     #[test]
     fn two_leaders_never_append_the_same_value() {

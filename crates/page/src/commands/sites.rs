@@ -5,9 +5,9 @@ use super::CommandLabelSource::{Computed, Fixed};
 use super::{CommandButtonLocation, CommandTarget, CommandTargetKind, DEFAULTS, PageCommand};
 use crate::state::run_store::RunStore;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_sim::sim::sites::SiteOperation::{self, Crash, CutOff, Restart};
-use wavetank_sim::sim::sites::{SiteLayout, site_letter};
-use wavetank_sim::sim::{Action, World};
+use wavetank_sim::sites::SiteOperation::{self, Crash, CutOff, Restart};
+use wavetank_sim::sites::{SiteLayout, site_letter};
+use wavetank_sim::{Action, World};
 
 const SITE: PageCommand = PageCommand {
     target_kind: CommandTargetKind::Site,

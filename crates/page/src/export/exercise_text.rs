@@ -3,11 +3,11 @@
 use crate::labels::{clause_to_sentence, content_lines, content_name, kind_label};
 use std::sync::Arc;
 use wavetank_base::i18n::{LocalizedTextArgument, say};
-use wavetank_explain::explain::{phrase, rules_off};
-use wavetank_learn::console::changed_options;
+use wavetank_console::changed_options;
+use wavetank_explain::sentences::{phrase, rules_off};
 use wavetank_raft::{Role, Rules};
-use wavetank_sim::sim::{Action, Event, EventKind, PacketContent, Server};
-use wavetank_sim::timeline::Run;
+use wavetank_sim::{Action, Event, EventKind, PacketContent, Server};
+use wavetank_timeline::Run;
 
 pub fn is_action(event: &Event) -> bool {
     matches!(event.what, EventKind::Acted { .. })

@@ -7,7 +7,7 @@ use crate::widgets::fields::bind;
 use crate::widgets::localized_html::IntoHtml;
 use crate::widgets::manual_links::draw_see_manual;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_formats::export::ExportFormat as Text;
+use wavetank_interop::export::ExportFormat as Text;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]

@@ -18,8 +18,8 @@ use std::sync::Arc;
 use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, say};
 use wavetank_explain::layout::figure::Figure;
 use wavetank_explain::story::chart::{ChartOptions, MessageChart};
-use wavetank_sim::sim::{Event, Server};
-use wavetank_sim::timeline::{Recording, Run, RunTimestamp, TermHistory};
+use wavetank_sim::{Event, Server};
+use wavetank_timeline::{Recording, Run, RunTimestamp, TermHistory};
 use yew::prelude::*;
 
 /// The default number of events in the diagram, and the most that are legible on paper.

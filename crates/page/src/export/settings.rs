@@ -1,10 +1,10 @@
 //! The settings of the export dialog, as plain data that needs no browser.
 
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_formats::export::ExportFormat as Text;
-use wavetank_formats::export::sequence::LINES_MAX;
-use wavetank_formats::export::tla;
-use wavetank_sim::sim::Seed;
+use wavetank_interop::export::ExportFormat as Text;
+use wavetank_interop::export::sequence::LINES_MAX;
+use wavetank_interop::export::tla;
+use wavetank_sim::Seed;
 
 /// What can be exported.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

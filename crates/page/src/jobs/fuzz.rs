@@ -4,9 +4,9 @@ use super::job_update::{FuzzJobFinding, FuzzJobProgress, JobUpdate};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use wavetank_base::i18n::say;
-use wavetank_explore::{FuzzConfig, FuzzExampleRun, FuzzFeatureSet, fuzz_seeds};
+use wavetank_fuzz::{FuzzConfig, FuzzExampleRun, FuzzFeatureSet, fuzz_seeds};
 use wavetank_raft::Rules;
-use wavetank_sim::timeline::{Recording, Run};
+use wavetank_timeline::{Recording, Run};
 
 /// The parameters of a fuzzing job.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

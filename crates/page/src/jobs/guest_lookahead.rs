@@ -11,7 +11,7 @@ use wavetank_guest::live_run::{LIVE_STEPS_MAX, LearnerCodeRunRequest, LearnerCod
 use wavetank_guest::page_jobs::{SandboxTestJob, SandboxTestResult};
 use wavetank_guest::{CourseStage, ShownStep, StepLines};
 use wavetank_raft::ServerId;
-use wavetank_sim::timeline::{BranchId, Timeline};
+use wavetank_timeline::{BranchId, Timeline};
 #[cfg(not(test))]
 use {super::sandbox::CodeSandbox, crate::browser::host::spawn_local, gloo_timers::future::TimeoutFuture};
 

@@ -12,17 +12,18 @@ use super::teacher_jobs;
 use crate::labels::clause_to_sentence;
 use serde::{Deserialize, Serialize};
 use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, all, say};
-use wavetank_explain::explain::CaptionText;
-use wavetank_explore::{
-    ModelState, SearchBoundKind, SearchBounds, SearchConfig, SearchStep, SearchStepGranularity,
-    SearchStopReason, SoughtViolationOrGoal,
-};
-use wavetank_formats::export::ExportFormat;
+use wavetank_check::Property;
+use wavetank_check::goal::Goal;
+use wavetank_explain::sentences::CaptionText;
+use wavetank_fuzz::SoughtViolationOrGoal;
+use wavetank_interop::export::ExportFormat;
 use wavetank_raft::Rules;
-use wavetank_sim::check::Property;
-use wavetank_sim::check::goal::Goal;
-use wavetank_sim::sim::notation::{self, ClusterStatePattern, ServerShorthand};
-use wavetank_sim::timeline::{Recording, Run};
+use wavetank_search::{
+    ModelState, SearchBoundKind, SearchBounds, SearchConfig, SearchStep, SearchStepGranularity,
+    SearchStopReason,
+};
+use wavetank_sim::notation::{self, ClusterStatePattern, ServerShorthand};
+use wavetank_timeline::{Recording, Run};
 use web_sys::File;
 
 /// The step limit of a search that the user has not configured.
@@ -141,8 +142,8 @@ impl StateSearchRequest {
 
     /// Requests a run to `states`, the fully specified form of the typed `text`.
     fn for_complete_state(states: &[ServerShorthand], text: &str) -> Result<StateSearchRequest, String> {
-        let goal = wavetank_explore::goal_of(states)?.to_string();
-        let (terms, entries) = wavetank_explore::extent(states);
+        let goal = wavetank_search::goal_of(states)?.to_string();
+        let (terms, entries) = wavetank_search::extent(states);
         Ok(StateSearchRequest {
             goal,
             from: None,
@@ -186,11 +187,11 @@ pub fn run(job: WorkerJob, files: &[File], report: &dyn Fn(JobUpdate)) {
 /// Returns the run from which a search starts, brought to rest because the search makes every step itself.
 fn starting_run(request: &StateSearchRequest) -> Result<Run, String> {
     let Some(recording) = &request.from else {
-        return wavetank_explore::new_manual_run(request.servers, request.rules_off)
+        return wavetank_search::new_manual_run(request.servers, request.rules_off)
             .map_err(|error| error.to_string());
     };
     let run = Run::replay(recording).map_err(|error| error.to_string())?;
-    wavetank_explore::bring_to_rest(&run).map_err(clause_to_sentence)
+    wavetank_search::bring_to_rest(&run).map_err(clause_to_sentence)
 }
 
 fn goal_error(why: impl Into<LocalizedTextArgument>) -> String {
@@ -202,8 +203,8 @@ fn search(request: &StateSearchRequest, report: &dyn Fn(JobUpdate)) -> Result<Jo
     let Some(text) = &request.state else { return search_for(request, &[], None, report) };
 
     let pattern = ClusterStatePattern::parse(text)?;
-    let wavetank_explore::ReachabilityAnswer { state, steps, objections, choices, .. } =
-        wavetank_explore::check_reachability(&pattern);
+    let wavetank_search::ReachabilityAnswer { state, steps, objections, choices, .. } =
+        wavetank_search::check_reachability(&pattern);
     let choices: Vec<String> = choices.into_iter().map(String::from).collect();
 
     let update = match objections.first() {
@@ -247,7 +248,7 @@ fn search_for(
     let (steps, states) = match known {
         Some(steps) => (steps, None),
         None => {
-            let found = wavetank_explore::search(&search, |progress| {
+            let found = wavetank_search::search(&search, |progress| {
                 report(progress_update(progress));
                 true
             });
@@ -262,7 +263,7 @@ fn search_for(
 
     let from = run.world().events();
     let mut marks = Vec::new();
-    let run = wavetank_explore::replay_to_state(run, state, granularity, &steps, |run, step| {
+    let run = wavetank_search::replay_to_state(run, state, granularity, &steps, |run, step| {
         marks.push(CaptionText::new(step, "").until(run.world().events()));
     })
     .map_err(|why| String::from(say!("run-found-and-lost", why = why.to_string())))?;
@@ -303,7 +304,7 @@ fn configure_search(
     }
 }
 
-fn progress_update(progress: &wavetank_explore::SearchProgress) -> JobUpdate {
+fn progress_update(progress: &wavetank_search::SearchProgress) -> JobUpdate {
     JobUpdate::Progress(SearchJobProgress { states: progress.states, depth: progress.depth })
 }
 
@@ -318,7 +319,7 @@ fn shrink(
     report: &dyn Fn(JobUpdate),
 ) -> Result<JobUpdate, String> {
     let mut reported_actions = usize::MAX;
-    let shrunk = wavetank_explore::shrink(
+    let shrunk = wavetank_fuzz::shrink(
         recording,
         &SoughtViolationOrGoal::Property(property),
         REPLAYS_MAX,
@@ -333,17 +334,16 @@ fn shrink(
         },
     );
 
-    let wavetank_explore::ShrinkResult { recording, replays, .. } =
-        shrunk.map_err(|error| error.to_string())?;
+    let wavetank_fuzz::ShrinkResult { recording, replays, .. } = shrunk.map_err(|error| error.to_string())?;
     let shrunk = ShrinkJobProgress { actions: recording.actions.len(), replays };
     Ok(JobUpdate::Shrunk(Box::new(recording), shrunk))
 }
 
 /// Explains why a search found no run, and which bounds to change.
-fn explain_not_found(search: &SearchConfig, found: &wavetank_explore::SearchResult) -> String {
+fn explain_not_found(search: &SearchConfig, found: &wavetank_search::SearchResult) -> String {
     let states = found.progress.states;
     let steps = found.progress.depth;
-    let bounds: Vec<LocalizedText> = wavetank_explore::suggest_bounds(search, found)
+    let bounds: Vec<LocalizedText> = wavetank_search::suggest_bounds(search, found)
         .into_iter()
         .map(|(bound, _)| bound_label(bound))
         .collect();
@@ -362,7 +362,7 @@ fn explain_not_found(search: &SearchConfig, found: &wavetank_explore::SearchResu
             say!("run-search-memory-or", steps, states, bounds = all(bounds))
         }
     };
-    wavetank_explore::rule_needs::add_unsearched(ending, search.rules).into()
+    wavetank_fuzz::rule_needs::add_unsearched(ending, search.rules).into()
 }
 
 /// Returns a bound's label in the search form.
@@ -379,11 +379,11 @@ fn bound_label(bound: SearchBoundKind) -> LocalizedText {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wavetank_explore::BoundSet;
+    use wavetank_search::BoundSet;
 
     /// A search for something that never happens, with no memory to do it in.
     fn without_memory() -> StateSearchRequest {
-        let from = wavetank_explore::new_manual_run(3, Rules::ALL_ON).unwrap().recording();
+        let from = wavetank_search::new_manual_run(3, Rules::ALL_ON).unwrap().recording();
         StateSearchRequest { memory_mb: 0, ..StateSearchRequest::fewest_moves(from, "leaders = 3".into()) }
     }
 
@@ -412,8 +412,8 @@ mod tests {
     #[test]
     fn a_search_that_no_limit_stopped_says_so() {
         let search = SearchConfig::new(3, SearchStepGranularity::Gesture, "leaders = 3".parse().unwrap());
-        let progress = wavetank_explore::SearchProgress { states: 12, ..Default::default() };
-        let found = wavetank_explore::SearchResult {
+        let progress = wavetank_search::SearchProgress { states: 12, ..Default::default() };
+        let found = wavetank_search::SearchResult {
             run: None,
             ended: SearchStopReason::Exhausted,
             progress,
@@ -432,9 +432,9 @@ mod tests {
     #[test]
     fn steps_that_do_not_fit_their_start_are_reported_as_a_bug() {
         // A constructed run assumes that all servers are up.
-        let mut run = wavetank_explore::new_manual_run(3, Rules::ALL_ON).unwrap();
+        let mut run = wavetank_search::new_manual_run(3, Rules::ALL_ON).unwrap();
         for server in wavetank_raft::ServerId::first(3) {
-            run.act(wavetank_sim::sim::Action::Crash { server }).unwrap();
+            run.act(wavetank_sim::Action::Crash { server }).unwrap();
         }
         let request = StateSearchRequest::for_typed_state("S1:L1 / S2:F1 / S3:F1").unwrap();
         let why = why_not(&StateSearchRequest { from: Some(run.recording()), ..request });

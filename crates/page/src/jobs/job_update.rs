@@ -1,11 +1,11 @@
 //! The messages that the web worker sends to the page: progress and results.
 
 use serde::{Deserialize, Serialize};
-use wavetank_explore::measure::TrialOutcome;
-use wavetank_formats::import::ClusterLogView;
+use wavetank_check::Property;
+use wavetank_experiments::TrialOutcome;
 use wavetank_grading::{AssignmentName, MarkSheet};
-use wavetank_sim::check::Property;
-use wavetank_sim::timeline::{Caption, Recording};
+use wavetank_interop::import::ClusterLogView;
+use wavetank_timeline::{Caption, Recording};
 
 /// A progress report or the result of a job.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]

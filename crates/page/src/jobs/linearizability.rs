@@ -2,9 +2,9 @@
 
 use super::job_update::{JobUpdate, LinearizabilityJobProgress, LinearizabilityJobReport};
 use wavetank_base::i18n::say;
+use wavetank_check::linearizability::{LinearizabilityLimits, LinearizabilityVerdict, judge as search};
 use wavetank_explain::layout::history::HistoryChart;
-use wavetank_formats::import::history::read_from;
-use wavetank_sim::check::linearizability::{LinearizabilityLimits, LinearizabilityVerdict, judge as search};
+use wavetank_interop::import::history::read_from;
 
 /// The memory limit of the check, in bytes. The command line allows more.
 const BYTES_MAX: u64 = 256 << 20;

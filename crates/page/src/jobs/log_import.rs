@@ -5,10 +5,10 @@ use super::job_update::JobUpdate;
 use js_sys::Uint8Array;
 use wasm_bindgen::JsValue;
 use wavetank_base::i18n::say;
-use wavetank_formats::import::{
+use wavetank_check::goal::Goal;
+use wavetank_interop::import::{
     ClusterLogView, ParsedLogFile, StreamingLogImporter, has_server_remarks, merge_files, nothing_read,
 };
-use wavetank_sim::check::goal::Goal;
 use web_sys::{File, FileReaderSync};
 
 const CHUNK_BYTES: f64 = (1 << 20) as f64;

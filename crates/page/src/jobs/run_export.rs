@@ -5,9 +5,9 @@ use serde::{Deserialize, Serialize};
 use std::cell::Cell;
 use std::io::{self, Write};
 use wavetank_base::i18n::{LocalizedTextArgument, say};
-use wavetank_formats::export::{self, EventReplayError, ExportFormat, ReplayListener, ReplayedEvent};
-use wavetank_sim::sim::World;
-use wavetank_sim::timeline::Recording;
+use wavetank_interop::export::{self, EventReplayError, ExportFormat, ReplayListener, ReplayedEvent};
+use wavetank_sim::World;
+use wavetank_timeline::Recording;
 
 /// The longest file that the page writes, in bytes. The command line has no such bound.
 pub const BYTES_MAX: u64 = 256 << 20;
@@ -130,10 +130,10 @@ impl Write for ExportChunkWriter<'_> {
 mod tests {
     use super::*;
     use std::cell::RefCell;
-    use wavetank_explain::explain::EventFilter;
-    use wavetank_formats::export::trace::TraceExporter;
-    use wavetank_sim::sim::Setup;
-    use wavetank_sim::timeline::{Run, StartState};
+    use wavetank_explain::sentences::EventFilter;
+    use wavetank_interop::export::trace::TraceExporter;
+    use wavetank_sim::Setup;
+    use wavetank_timeline::{Run, StartState};
 
     fn order(form: ExportFormat, until_us: u64) -> ExportRequest {
         let mut run = Run::from_start(&Setup::new(5, 7), StartState::Empty).unwrap();

@@ -4,13 +4,13 @@ use super::job_update::{ClassGradeReport, JobUpdate};
 use super::log_import::read_range;
 use std::cell::Cell;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_explore::sheet::AnswerSheet;
 use wavetank_grading::{
     ARCHIVE_MAX, ClassGrades, CourseGrader, SubmittedFile, list_assignments, submitted_servers,
 };
-use wavetank_learn::learn::edits::{DECISIONS_FILE, Decisions};
-use wavetank_learn::learn::lesson::{LessonCheck, check_lesson};
-use wavetank_sim::sim::notation::ClusterStatePattern;
+use wavetank_lessons::edits::{DECISIONS_FILE, Decisions};
+use wavetank_lessons::{LessonCheck, check_lesson};
+use wavetank_search::sheet::AnswerSheet;
+use wavetank_sim::notation::ClusterStatePattern;
 use web_sys::File;
 
 /// Builds an answer sheet: a row for the state as it was read and one for each question, followed by its

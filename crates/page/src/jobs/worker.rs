@@ -15,7 +15,7 @@ use std::rc::Rc;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wavetank_base::i18n::{self, say};
-use wavetank_explore::measure::TrialBatch;
+use wavetank_experiments::TrialBatch;
 use web_sys::{Event, File, MessageEvent, Worker, WorkerOptions, WorkerType};
 
 /// The worker's file, as error messages name it.

@@ -17,8 +17,8 @@ use crate::state::page_handle::PageHandle;
 use crate::state::run_store::NoticeKind;
 use crate::state::setup::screen_route::ScreenRoute;
 use wavetank_base::i18n::say;
-use wavetank_formats::import;
-use wavetank_learn::learn::lesson;
+use wavetank_interop::import;
+
 use web_sys::File;
 
 pub fn open_files(page: &PageHandle, files: Vec<File>) {
@@ -103,8 +103,8 @@ async fn read_head(file: &File) -> Option<Vec<u8>> {
 
 /// Stores a lesson without opening it. Fails with its first error.
 async fn add_lesson(page: &PageHandle, file: &File) -> Result<(), String> {
-    let text = files::read_text(file, lesson::TEXT_MAX).await?;
-    if let Some(error) = lesson::parse(&text).err().iter().flatten().next() {
+    let text = files::read_text(file, wavetank_lessons::TEXT_MAX).await?;
+    if let Some(error) = wavetank_lessons::parse(&text).err().iter().flatten().next() {
         return Err(say!("file-lesson-error", line = error.line.to_string(), why = error.sentence()).into());
     }
     custom_lesson_library::add(page, &file.name(), &text, LessonSource::File);

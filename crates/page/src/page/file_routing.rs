@@ -4,13 +4,13 @@
 
 use crate::state::page_state::{PageDisplayMode, PageState};
 use crate::state::setup::screen_route::ScreenRoute;
-use wavetank_base::file_type::{self, DetectedFileType};
 use wavetank_base::i18n::say;
-use wavetank_formats::import;
+use wavetank_file_type::DetectedFileType;
 use wavetank_grading::{OUTLINE_FILE, is_progress, is_zip};
 use wavetank_guest::ProgrammingLanguage;
-use wavetank_learn::learn::custom_lesson_ids::is_lesson;
-use wavetank_learn::learn::what_if::editing::is_script;
+use wavetank_interop::import;
+use wavetank_lessons::custom_lesson_ids::is_lesson;
+use wavetank_scripts::what_if::editing::is_script;
 
 /// How the names of the support libraries begin, which lie beside a learner's server.
 const KIT_PREFIX: &str = "wavetank.";
@@ -44,7 +44,7 @@ pub fn classify_head(path: &str, head: &[u8]) -> Option<OpenedFileKind> {
         Some(OpenedFileKind::Lesson)
     } else if import::is_supported(head) {
         Some(OpenedFileKind::Log)
-    } else if file_type::recognise(&text) == DetectedFileType::Run {
+    } else if wavetank_file_type::recognise(&text) == DetectedFileType::Run {
         Some(OpenedFileKind::Run)
     } else {
         None
@@ -76,7 +76,7 @@ pub fn is_importable(text: &str) -> bool {
 /// Whether a text has the form of a server's log. The readers also accept prose that merely quotes a message.
 pub fn is_server_log(text: &str) -> bool {
     use DetectedFileType::{EtcdLog, Hashicorp, Nats};
-    matches!(file_type::recognise(text), EtcdLog | Hashicorp | Nats)
+    matches!(wavetank_file_type::recognise(text), EtcdLog | Hashicorp | Nats)
 }
 
 /// What the page shows when the files arrive.

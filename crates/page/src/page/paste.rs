@@ -13,8 +13,8 @@ use crate::state::page_state::PageDisplayMode;
 use crate::state::run_store::NoticeKind;
 use crate::state::setup::screen_route::ScreenRoute;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::what_if::editing;
-use wavetank_sim::timeline::link::is_link;
+use wavetank_scripts::what_if::editing;
+use wavetank_timeline::link::is_link;
 use web_sys::ClipboardEvent;
 use yew::prelude::*;
 

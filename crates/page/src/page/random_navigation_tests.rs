@@ -18,10 +18,10 @@ use rand::{RngExt, SeedableRng};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wavetank_grading::submitted_servers::LANGUAGES;
-use wavetank_learn::learn::lesson::parse;
-use wavetank_learn::learn::stored_progress::StoredProgress;
-use wavetank_sim::sim::{Action, Setup};
-use wavetank_sim::timeline::{RunDocument, RunTimestamp, StartState};
+use wavetank_lessons::parse;
+use wavetank_lessons::stored_progress::StoredProgress;
+use wavetank_sim::{Action, Setup};
+use wavetank_timeline::{RunDocument, RunTimestamp, StartState};
 
 const LESSON: &str = include_str!("../../../../static/earlier-lessons/en/votes.md");
 

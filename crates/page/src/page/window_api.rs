@@ -11,8 +11,8 @@ use wasm_bindgen::closure::Closure;
 use wavetank_base::i18n::{LocalizedTextArgument, say};
 use wavetank_js::bridge::{self, EVENTS_MAX, JsResult, error, number, plain};
 use wavetank_raft::Unobserved;
-use wavetank_sim::sim::{DynEventSink, Setup, SimOptions, World};
-use wavetank_sim::timeline::{RUN_US_MAX, Run, RunStateDump};
+use wavetank_sim::{DynEventSink, Setup, SimOptions, World};
+use wavetank_timeline::{RUN_US_MAX, Run, RunStateDump};
 
 /// Defines `window.wavetank`, which acts on the run of the open screen.
 pub fn install(page: &PageHandle) -> Result<(), JsValue> {

@@ -13,7 +13,7 @@ use crate::widgets::localized_html::IntoHtml;
 use crate::widgets::nowrap_durations::with_nowrap_durations;
 use std::rc::Rc;
 use wavetank_base::i18n::say;
-use wavetank_explain::explain::CaptionText;
+use wavetank_explain::sentences::CaptionText;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]

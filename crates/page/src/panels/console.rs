@@ -21,7 +21,7 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::console::{Command, ConsoleOutput, ConsoleShell, FieldLine, parse};
+use wavetank_console::{Command, ConsoleOutput, ConsoleShell, FieldLine, parse};
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 

@@ -25,9 +25,9 @@ use server::{ServerDetails, link_direction_buttons};
 use source::LinkDirectionView;
 use wavetank_base::i18n::{LocalizedTextArgument, say};
 use wavetank_raft::ServerId;
-use wavetank_sim::sim::options::number_parsing_and_formatting::{percent_text, range, range_text};
-use wavetank_sim::sim::sites::site_letter;
-use wavetank_sim::sim::{Action, EventId, NetworkLinkOptions};
+use wavetank_sim::options::number_parsing_and_formatting::{percent_text, range, range_text};
+use wavetank_sim::sites::site_letter;
+use wavetank_sim::{Action, EventId, NetworkLinkOptions};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -20,10 +20,10 @@ use source::{EventFeedCache, EventFeedLine, EventFeedLineKind, EventFeedView};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wavetank_base::i18n::{LocalizedTextArgument, say};
-use wavetank_explain::explain::{EventCategory, EventFilter, decides, describe_guard};
+use wavetank_explain::sentences::{EventCategory, EventFilter, decides, describe_guard};
 use wavetank_raft::{Guard, ServerId, Term};
-use wavetank_sim::sim::{Event, EventId};
-use wavetank_sim::timeline::SeekTarget;
+use wavetank_sim::{Event, EventId};
+use wavetank_timeline::SeekTarget;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -12,12 +12,14 @@ use crate::widgets::fields::value_of;
 use crate::widgets::localized_html::IntoHtml;
 use crate::widgets::page_link::{follow_in_page, game_link};
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::examples::{self, ExampleSource, FIRST, FirstExample, GROUPS, NamedExample};
+use wavetank_examples::{ExampleSource, FIRST, FirstExample, GROUPS, NamedExample};
 use yew::prelude::*;
 
 /// The names of all examples, except those that have been retold.
 pub fn names() -> impl Iterator<Item = &'static str> {
-    examples::all().map(|(name, _)| *name).filter(|name| examples::find_successor(name).is_none())
+    wavetank_examples::all()
+        .map(|(name, _)| *name)
+        .filter(|name| wavetank_examples::find_successor(name).is_none())
 }
 
 #[component]
@@ -70,7 +72,7 @@ fn is_listed(group: &str, (name, source): &NamedExample, filter: &str) -> bool {
     let text =
         format!("{name} {title} {about} {report} {}", say!("panel-example-group", group)).to_lowercase();
     match filter.trim() {
-        _ if examples::find_successor(name).is_some() => false,
+        _ if wavetank_examples::find_successor(name).is_some() => false,
         "" => find_first(name).is_none(),
         words => words.to_lowercase().split_whitespace().all(|word| text.contains(word)),
     }

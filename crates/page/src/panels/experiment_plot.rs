@@ -25,7 +25,7 @@ use slider::PlotSlider;
 use std::rc::Rc;
 use std::sync::Arc;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_explore::measure::{ExperimentResults, PlotPoint, ResultFocus, SweepCoverage, TrialRun};
+use wavetank_experiments::{ExperimentResults, PlotPoint, ResultFocus, SweepCoverage, TrialRun};
 use yew::prelude::*;
 
 /// The slider's ends under cumulative curves, in percent. It is short there, since it does not belong to their axis.

@@ -17,10 +17,10 @@ use crate::widgets::dialog::page_dialog;
 use crate::widgets::localized_html::IntoHtml;
 use source::RuleDecisionCount;
 use wavetank_base::i18n::say;
-use wavetank_explain::explain::{decides, describe_guard};
-use wavetank_learn::learn::figure2::{PARTS, RaftSourceExcerpt, SOURCES, excerpts, part_of};
+use wavetank_explain::sentences::{decides, describe_guard};
+use wavetank_lessons::figure2::{PARTS, RaftSourceExcerpt, SOURCES, excerpts, part_of};
 use wavetank_raft::{Rule, Rules};
-use wavetank_sim::sim::{Action, Event};
+use wavetank_sim::{Action, Event};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -12,9 +12,9 @@ use crate::widgets::fields::{NumberField, bind, on_submit};
 use crate::widgets::localized_html::IntoHtml;
 use crate::widgets::notices::report_error;
 use wavetank_base::i18n::say;
-use wavetank_explain::explain::CaptionText;
-use wavetank_explore::FuzzFeatureSet;
-use wavetank_explore::rule_needs::{choose_plan, describe_unmet};
+use wavetank_explain::sentences::CaptionText;
+use wavetank_fuzz::FuzzFeatureSet;
+use wavetank_fuzz::rule_needs::{choose_plan, describe_unmet};
 use yew::prelude::*;
 
 /// How many events before a violation get steps. The whole run has too many faults to step through.

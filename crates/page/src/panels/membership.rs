@@ -14,7 +14,7 @@ use source::MembersView;
 use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_raft::quorum::majority_of;
 use wavetank_raft::{ConfigChange, Configuration, MAX_SERVERS, ServerId, ServerSet};
-use wavetank_sim::sim::Action;
+use wavetank_sim::Action;
 use yew::prelude::*;
 
 /// Returns the sets of voters that each need a majority, labelled for the catalogue.

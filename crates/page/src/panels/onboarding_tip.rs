@@ -11,7 +11,7 @@ use source::has_action;
 use wavetank_base::i18n::{all, say};
 use wavetank_explain::story::Advice;
 use wavetank_raft::ServerId;
-use wavetank_sim::sim::Action;
+use wavetank_sim::Action;
 use yew::prelude::*;
 
 /// A suggestion for a new visitor.

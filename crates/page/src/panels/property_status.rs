@@ -11,7 +11,7 @@ use crate::state::run_store::RunStore;
 use crate::widgets::dialog::Dialog;
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, say};
-use wavetank_sim::check::{Property, Violation};
+use wavetank_check::{Property, Violation};
 use yew::prelude::*;
 
 /// Each indicator's name in the catalogue, and its properties. The auxiliary invariants share one indicator.

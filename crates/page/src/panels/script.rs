@@ -17,7 +17,7 @@ use crate::widgets::manual_links::manual_link;
 use crate::widgets::notices::report_error;
 use std::rc::Rc;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::learn::what_if::{LineStatus, editing, start};
+use wavetank_scripts::what_if::{LineStatus, editing, start};
 use web_sys::{Element, HtmlTextAreaElement};
 use yew::prelude::*;
 

@@ -6,7 +6,7 @@ use crate::state::hooks::use_run_store;
 use crate::widgets::fields::value_of;
 use crate::widgets::notices::report_error;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::what_if::{LineStatus, ScriptLine};
+use wavetank_scripts::what_if::{LineStatus, ScriptLine};
 use yew::prelude::*;
 
 /// The characters in a row, for browsers that cannot fit a field to its text.

@@ -14,8 +14,8 @@ use crate::widgets::localized_html::IntoHtml;
 use crate::widgets::manual_links::draw_see_manual;
 use crate::widgets::notices::report_error;
 use wavetank_base::i18n::{self, say};
+use wavetank_check::goal::{Goal, GoalParseError};
 use wavetank_raft::Rule;
-use wavetank_sim::check::goal::{Goal, GoalParseError};
 use yew::prelude::*;
 
 /// The predefined goals: each one's name in the catalogue, and its text in the goal language.

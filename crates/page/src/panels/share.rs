@@ -17,7 +17,7 @@ pub use source::ShareStartPoint;
 use source::{ShareableRun, short_link};
 use std::rc::Rc;
 use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, say};
-use wavetank_sim::timeline::{InitialPlayback, RunDocument};
+use wavetank_timeline::{InitialPlayback, RunDocument};
 use yew::prelude::*;
 
 /// The dialog for sharing.

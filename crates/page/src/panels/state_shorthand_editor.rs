@@ -22,9 +22,9 @@ use crate::widgets::localized_html::IntoHtml;
 use crate::widgets::share_link_field::copy_field;
 use answer_sheet::StateAnalysisPanel;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::learn::what_if::editing::is_prose;
-use wavetank_sim::sim::notation::{self, ClusterStatePattern, StateRefusal};
-use wavetank_sim::timeline::StartState;
+use wavetank_scripts::what_if::editing::is_prose;
+use wavetank_sim::notation::{self, ClusterStatePattern, StateRefusal};
+use wavetank_timeline::StartState;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

@@ -11,10 +11,10 @@ use crate::widgets::localized_html::IntoHtml;
 use crate::widgets::notices::report_error;
 use crate::widgets::retry::draw_retry;
 use wavetank_base::i18n::{LocalizedTextArgument, all, say};
+use wavetank_check::Violation;
 use wavetank_raft::{Rule, Rules};
-use wavetank_sim::check::Violation;
-use wavetank_sim::sim::Action;
-use wavetank_sim::timeline::{Recording, RecordingError};
+use wavetank_sim::Action;
+use wavetank_timeline::{Recording, RecordingError};
 use yew::prelude::*;
 
 /// Reports the violated properties until the user dismisses them.

@@ -24,7 +24,7 @@ use source::TimestampedAnswer;
 use wavetank_base::i18n::{LocalizedTextArgument, say};
 use wavetank_explain::why_questions::{QuestionAnswer, QuestionAtEvent, RunQuestion};
 use wavetank_raft::ServerId;
-use wavetank_sim::timeline::SeekTarget;
+use wavetank_timeline::SeekTarget;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]

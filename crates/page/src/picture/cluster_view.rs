@@ -51,7 +51,7 @@ use subject_glow::{draw_client_glow, draw_glow};
 use view_model::{ClusterView, PacketView};
 use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_raft::{ServerId, ServerSet};
-use wavetank_sim::sim::PacketName;
+use wavetank_sim::PacketName;
 use web_sys::Element;
 use yew::prelude::*;
 

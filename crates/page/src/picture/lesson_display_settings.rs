@@ -2,7 +2,7 @@
 
 use crate::state::page_state::{RunView, ServerArrangement};
 use wavetank_raft::{Index, ServerId, ServerSet, Term};
-use wavetank_sim::sim::PacketName;
+use wavetank_sim::PacketName;
 
 /// A part of the picture that a lesson can hide.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

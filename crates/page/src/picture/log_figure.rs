@@ -12,9 +12,9 @@ use crate::state::run_store::RunStore;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 use wavetank_base::i18n::say;
-use wavetank_explain::explain::majority_overlap::MajorityOverlap;
+use wavetank_explain::sentences::majority_overlap::MajorityOverlap;
 use wavetank_raft::ServerId;
-use wavetank_sim::sim::EventId;
+use wavetank_sim::EventId;
 use yew::prelude::*;
 
 const SIZE: LogRowSize = LogRowSize { head: 18.0, pitch: 128.0, cell: 44.0, client_lines: ClientLines::NONE };

@@ -5,7 +5,7 @@ use crate::browser::hooks::{clone, use_styles};
 use crate::labels::{configuration_text, term_class};
 use std::rc::Rc;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_explain::explain::majority_overlap::{GroupCriterion, MajorityOverlap, OverlapServer};
+use wavetank_explain::sentences::majority_overlap::{GroupCriterion, MajorityOverlap, OverlapServer};
 use wavetank_raft::{Configuration, ServerSet};
 use yew::prelude::*;
 

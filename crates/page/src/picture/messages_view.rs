@@ -15,7 +15,7 @@ use lane_buttons::draw_lane_button;
 use std::cell::Cell;
 use wavetank_base::i18n::say;
 use wavetank_explain::story::chart::ChartOptions;
-use wavetank_sim::sim::EventId;
+use wavetank_sim::EventId;
 use yew::prelude::*;
 
 /// The size of an exported chart while the view is closed.

@@ -28,7 +28,7 @@ use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wavetank_base::i18n::say;
 use wavetank_explain::layout::term_history::TermHistoryAxisUnit;
-use wavetank_sim::timeline::{JumpEventKind, SeekTarget};
+use wavetank_timeline::{JumpEventKind, SeekTarget};
 use web_sys::{Element, WheelEvent};
 use yew::prelude::*;
 

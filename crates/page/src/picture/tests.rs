@@ -11,15 +11,15 @@ use crate::state::run_store::membership::{MembershipStatus, displayed_configurat
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
 use std::collections::{BTreeMap, BTreeSet};
-use wavetank_explain::explain::majority_overlap::{
+use wavetank_explain::sentences::majority_overlap::{
     CountedGroup, GroupCriterion, MajorityOverlap, PickedGroupRole,
 };
 use wavetank_explain::story::{CaptionScope, Narrator, caption};
-use wavetank_learn::learn::lesson::{Lesson, LessonScript, parse};
+use wavetank_lessons::{Lesson, LessonScript, parse};
 use wavetank_raft::quorum::is_quorum;
 use wavetank_raft::{Index, MessageBody, Node, Rules, ServerId, ServerSet, Term};
-use wavetank_sim::sim::{Action, PacketContent, Setup};
-use wavetank_sim::timeline::{Run, StartState};
+use wavetank_sim::{Action, PacketContent, Setup};
+use wavetank_timeline::{Run, StartState};
 
 fn read_lessons() -> Vec<Lesson> {
     let folder = ["../../static/lessons/en", "../../static/earlier-lessons/en"]

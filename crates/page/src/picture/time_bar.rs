@@ -6,7 +6,7 @@ use crate::labels::term_class;
 use crate::state::hooks::{use_run_store, use_view};
 use wavetank_base::i18n::{LocalizedTextArgument, say};
 use wavetank_raft::Term;
-use wavetank_sim::timeline::SeekTarget;
+use wavetank_timeline::SeekTarget;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -9,13 +9,13 @@ use crate::state::page_state::{PageDisplayMode, PageStateChange};
 use crate::state::run_store::{NoticeKind, Numbering};
 use crate::state::setup::screen_route::ScreenRoute;
 use crate::state::setup::url_query;
+use wavetank_addresses::page_address::PageAddress;
 use wavetank_base::i18n::{LocalizedText, all as list, say};
-use wavetank_explain::explain::CaptionText;
-use wavetank_learn::learn::examples::{self, ExampleSource, FIRST, FirstExample, RETOLD};
-use wavetank_learn::learn::page_address::PageAddress;
+use wavetank_examples::{ExampleSource, FIRST, FirstExample, RETOLD};
+use wavetank_explain::sentences::CaptionText;
 use wavetank_raft::{Index, Rule, Term};
-use wavetank_sim::sim::Setup;
-use wavetank_sim::timeline::{Caption, InitialPlayback, RunDocument};
+use wavetank_sim::Setup;
+use wavetank_timeline::{Caption, InitialPlayback, RunDocument};
 
 /// About how long a long recording takes to play, in real seconds.
 const PLAY_SECONDS: f64 = 15.0;
@@ -43,7 +43,7 @@ struct Original {
 }
 
 fn find_source(name: &str) -> Option<&'static ExampleSource> {
-    examples::all().find(|(known, _)| *known == name).map(|(_, source)| source)
+    wavetank_examples::all().find(|(known, _)| *known == name).map(|(_, source)| source)
 }
 
 /// Finds one of the first examples, or an earlier telling of one.
@@ -75,7 +75,7 @@ pub fn find_file(name: &str) -> Result<Option<String>, String> {
         (Some(source), _) => Ok(source.file(name)),
         (None, Some(_)) => Ok(Some(format!("broken/{name}.json"))),
         (None, None) => {
-            let names = list(examples::all().map(|(name, _)| *name));
+            let names = list(wavetank_examples::all().map(|(name, _)| *name));
             Err(say!("panel-example-unknown", name = truncate_with_ellipsis(name, QUOTED_NAME_MAX), names)
                 .into())
         }

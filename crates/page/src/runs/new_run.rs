@@ -7,9 +7,9 @@ use crate::state::setup::url_query;
 use crate::state::store::namespaced_storage::{BrowserStorage, StorageBackend};
 use wavetank_base::i18n::say;
 use wavetank_raft::Timer;
-use wavetank_sim::sim::sites::SiteLayout;
-use wavetank_sim::sim::{Seed, Setup, World};
-use wavetank_sim::timeline::StartState;
+use wavetank_sim::sites::SiteLayout;
+use wavetank_sim::{Seed, Setup, World};
+use wavetank_timeline::StartState;
 
 /// How many seeds are tried for a clean first election. Some setups have none.
 const SEEDS_TRIED: u64 = 40;
@@ -153,7 +153,7 @@ pub fn start_plain(run_store: &RunStore, servers: u8) {
 mod tests {
     use super::*;
     use std::collections::BTreeSet;
-    use wavetank_sim::timeline::Run;
+    use wavetank_timeline::Run;
 
     #[test]
     fn a_first_visit_has_one_candidate_that_gets_every_vote() {

@@ -43,9 +43,9 @@ use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::mem::{replace, take};
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_sim::sim::Action;
-use wavetank_sim::timeline::saved_run_list::{SavedRunMetadata, name_of_copy};
-use wavetank_sim::timeline::{InitialPlayback, RunDocument, RunTimestamp, SEMANTICS};
+use wavetank_sim::Action;
+use wavetank_timeline::saved_run_list::{SavedRunMetadata, name_of_copy};
+use wavetank_timeline::{InitialPlayback, RunDocument, RunTimestamp, SEMANTICS};
 use web_sys::Event;
 
 /// How long after an action the run is stored, so that a burst of actions is stored once.

@@ -1,4 +1,4 @@
-//! The screen of *Make it vanish*. The game's rules are in [`wavetank_learn::learn::game`].
+//! The screen of *Make it vanish*. The game's rules are in [`wavetank_game`].
 
 mod captions;
 mod controls;

@@ -1,4 +1,4 @@
-//! The screens for the course map and the open lesson. Lesson files (`wavetank_learn::learn::lesson`) are fetched on
+//! The screens for the course map and the open lesson. Lesson files (`wavetank_lessons`) are fetched on
 //! demand.
 
 pub mod course;

@@ -24,7 +24,7 @@ use experiment_picker::{ExperimentForm, ExperimentPresetList, draw_metric_switch
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
 use wavetank_base::i18n::say;
-use wavetank_explore::measure::{Experiment, SweepCoverage, preset_names};
+use wavetank_experiments::{Experiment, SweepCoverage, preset_names};
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 

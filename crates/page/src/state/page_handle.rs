@@ -9,8 +9,8 @@ use std::cell::{Cell, OnceCell, RefCell};
 use std::ops::Deref;
 use std::rc::Rc;
 use wavetank_base::i18n::LocalizedTextArgument;
-use wavetank_sim::sim::Setup;
-use wavetank_sim::timeline::StartState;
+use wavetank_sim::Setup;
+use wavetank_timeline::StartState;
 
 /// The storage key for the number of the current student.
 const STUDENT: &str = "student";

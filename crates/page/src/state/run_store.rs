@@ -58,7 +58,7 @@ use stepping::StepHistory;
 use updates::Updates;
 pub use updates::{AnimatedPageLayer, AnimationFrameTiming};
 use violation_stops::ViolationStops;
-use wavetank_sim::sim::sites::SiteLayout;
+use wavetank_sim::sites::SiteLayout;
 
 use crate::browser::frame_loop::AnimationFrameLoop;
 use crate::browser::user_preferences;
@@ -72,8 +72,8 @@ pub use walkthrough::script::draft::{RoundDraft, RoundKind};
 pub use walkthrough::{Numbering, WalkthroughKind, WalkthroughView};
 use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, say};
 use wavetank_explain::story::Narrator;
-use wavetank_sim::sim::{Action, ActionRefusal, EventId, Setup};
-use wavetank_sim::timeline::{
+use wavetank_sim::{Action, ActionRefusal, EventId, Setup};
+use wavetank_timeline::{
     ACTIONS_MAX, BranchId, EVENTS_MAX, RUN_US_MAX, Recording, RecordingError, Run, RunDriver, RunTimestamp,
     SeekTarget, StartState, Timeline,
 };

@@ -1,9 +1,9 @@
 //! The commands that the store carries out, their results, and their encoding.
 
-use crate::i18n::{LocalizedTextArgument, say};
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::sync::Arc;
+use wavetank_base::i18n::{LocalizedTextArgument, say};
 
 /// The longest key or value, in bytes.
 pub const TEXT_MAX: usize = 4096;

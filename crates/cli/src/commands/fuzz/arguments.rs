@@ -13,10 +13,10 @@ use std::hash::{BuildHasher, RandomState};
 use std::ops::Range;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
-use wavetank_explore::rule_needs::choose_plan;
-use wavetank_explore::{FuzzConfig, FuzzFeatureSet};
+use wavetank_fuzz::rule_needs::choose_plan;
+use wavetank_fuzz::{FuzzConfig, FuzzFeatureSet};
 use wavetank_raft::{Rule, Rules};
-use wavetank_sim::sim::SimOptions;
+use wavetank_sim::SimOptions;
 
 #[derive(Args)]
 #[command(after_help = HELP_NOTES)]
@@ -110,12 +110,12 @@ pub enum FaultEndingArg {
 }
 
 impl FaultEndingArg {
-    fn to_engine(self) -> wavetank_explore::HealingMode {
+    fn to_engine(self) -> wavetank_fuzz::HealingMode {
         match self {
-            FaultEndingArg::Drawn => wavetank_explore::HealingMode::Drawn,
-            FaultEndingArg::Healed => wavetank_explore::HealingMode::Healed,
-            FaultEndingArg::Majority => wavetank_explore::HealingMode::Majority,
-            FaultEndingArg::Never => wavetank_explore::HealingMode::Never,
+            FaultEndingArg::Drawn => wavetank_fuzz::HealingMode::Drawn,
+            FaultEndingArg::Healed => wavetank_fuzz::HealingMode::Healed,
+            FaultEndingArg::Majority => wavetank_fuzz::HealingMode::Majority,
+            FaultEndingArg::Never => wavetank_fuzz::HealingMode::Never,
         }
     }
 }

@@ -17,10 +17,10 @@ use std::path::Path;
 use std::process::{Command, exit};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Instant;
-use wavetank_explore::{FuzzConfig, for_seeds, fuzz_seeds};
+use wavetank_fuzz::{FuzzConfig, for_seeds, fuzz_seeds};
 use wavetank_raft::Rule;
-use wavetank_sim::sim::{Digest, Seed};
-use wavetank_sim::timeline::SEMANTICS;
+use wavetank_sim::{Digest, Seed};
+use wavetank_timeline::SEMANTICS;
 
 /// The maximum simulated length of the run of seed 0, whose digest identifies a build.
 const PROBE_US: u64 = 10_000_000;

@@ -5,14 +5,14 @@ use crate::input_file::InputFile;
 use crate::shared_arguments::recording_files::{RecordingReplayOptions, parse_recording};
 use clap::Args;
 use include_dir::{Dir, include_dir};
-use wavetank_base::file_type::{DetectedFileType, recognise};
-use wavetank_explore::measure::Experiment;
-use wavetank_learn::learn::examples;
-use wavetank_learn::learn::lesson::scenario::Scenario;
-use wavetank_learn::learn::run_report::{self, ClusterFlags, ScriptFailure};
-use wavetank_sim::sim::options::presets::list_names;
-use wavetank_sim::timeline::link::is_link;
-use wavetank_sim::timeline::{Recording, StartState, TEXT_MAX};
+use wavetank_experiments::Experiment;
+use wavetank_file_type::{DetectedFileType, recognise};
+
+use wavetank_scripts::run_report::{self, ClusterFlags, ScriptFailure};
+use wavetank_scripts::scenario::Scenario;
+use wavetank_sim::options::presets::list_names;
+use wavetank_timeline::link::is_link;
+use wavetank_timeline::{Recording, StartState, TEXT_MAX};
 
 static FIGURES: Dir = include_dir!("$CARGO_MANIFEST_DIR/../../static/figures");
 static BROKEN: Dir = include_dir!("$CARGO_MANIFEST_DIR/../../static/broken");
@@ -84,7 +84,10 @@ fn advise_on_name(name: &str) -> String {
     } else if Experiment::parse(name).is_ok() {
         format!("It is an experiment: use `wavetank measure {name}`.")
     } else {
-        format!("The examples are {}.", Vec::from_iter(examples::all().map(|(name, _)| *name)).join(", "))
+        format!(
+            "The examples are {}.",
+            Vec::from_iter(wavetank_examples::all().map(|(name, _)| *name)).join(", ")
+        )
     }
 }
 
@@ -93,7 +96,8 @@ fn read_example(file: &InputFile) -> Result<Recording, CliError> {
         let advice = advise_on_name(&file.to_string_lossy());
         file_error(file, format!("there is no such file, and no such example. {advice}"))
     };
-    let (name, source) = examples::all().find(|(name, _)| file.to_str() == Some(name)).ok_or_else(unknown)?;
+    let (name, source) =
+        wavetank_examples::all().find(|(name, _)| file.to_str() == Some(name)).ok_or_else(unknown)?;
     let Some(path) = source.file(name) else {
         return source.simulate().map(|timeline| timeline.run().recording()).ok_or_else(unknown);
     };

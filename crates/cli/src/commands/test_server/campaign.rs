@@ -14,11 +14,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::path::Path;
 use std::time::Duration;
-use wavetank_explore::{FuzzFeatureSet, HealingMode, for_seeds};
+use wavetank_fuzz::{FuzzFeatureSet, HealingMode, for_seeds};
 use wavetank_guest::StageOutcome;
 use wavetank_raft::Rules;
-use wavetank_sim::sim::{Digest, Seed};
-use wavetank_sim::timeline::SEMANTICS;
+use wavetank_sim::{Digest, Seed};
+use wavetank_timeline::SEMANTICS;
 
 const SAVE_EVERY: Duration = Duration::from_secs(10);
 

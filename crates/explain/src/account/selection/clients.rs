@@ -4,11 +4,11 @@ use super::{News, Recurring, Selector};
 use crate::account::deed::{Deed, Span, find_message};
 use crate::account::requests::{find_committed, find_request, identify_entry, identify_request};
 use crate::account::round::Topic;
-use crate::raft::{Index, Payload, ReadMode, ServerId};
-use crate::sim::{
+use wavetank_raft::{Index, Payload, ReadMode, ServerId};
+use wavetank_sim::{
     ClientId, ClientReply, Endpoint, Event, EventKind, PacketContent, PacketName, ServerStateChange,
 };
-use crate::timeline::Run;
+use wavetank_timeline::Run;
 
 impl Selector {
     /// Servers resend their messages all the time, so only the loss of a client's is news.

@@ -4,9 +4,9 @@ use super::{News, Selector};
 use crate::account::conditions::{ClusterProgressObstacle, list_conditions};
 use crate::account::deed::find_message;
 use crate::account::round::Topic;
-use crate::raft::{Index, MessageBody, ServerId, ServerSet, Term, Timer};
-use crate::sim::{Event, EventKind};
-use crate::timeline::Run;
+use wavetank_raft::{Index, MessageBody, ServerId, ServerSet, Term, Timer};
+use wavetank_sim::{Event, EventKind};
+use wavetank_timeline::Run;
 
 /// A condition that has been told.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

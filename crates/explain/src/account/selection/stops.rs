@@ -2,8 +2,8 @@
 
 use crate::account::importance::{Importance, has_notable_deed};
 use crate::account::round::Round;
-use crate::raft::Rule;
-use crate::sim::{Action, EventKind};
+use wavetank_raft::Rule;
+use wavetank_sim::{Action, EventKind};
 
 /// The rules whose refusal changes nothing, and is the point of its message all the same.
 const REFUSALS: [Rule; 3] = [Rule::OneVotePerTerm, Rule::CommitOnlyCurrentTerm, Rule::DropStaleReplies];

@@ -2,8 +2,8 @@
 
 use super::message_lines::DiagramMessageLine;
 use super::{SpaceTimeDiagram, event_endpoint, message_of};
-use crate::sim::{Event, EventId, EventKind};
 use std::collections::BTreeMap;
+use wavetank_sim::{Event, EventId, EventKind};
 
 /// The causal past and future of one event, within the diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]

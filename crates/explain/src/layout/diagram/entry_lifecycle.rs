@@ -1,9 +1,9 @@
 //! Traces one log entry from the client's request until every server has applied it.
 
 use super::{DiagramRow, SpaceTimeDiagram, event_endpoint, message_of};
-use crate::raft::{Index, MessageBody, RoleName, ServerId, Term};
-use crate::sim::{ClientId, Event, EventId, EventKind, PacketContent, PacketName};
 use std::collections::BTreeSet;
+use wavetank_raft::{Index, MessageBody, RoleName, ServerId, Term};
+use wavetank_sim::{ClientId, Event, EventId, EventKind, PacketContent, PacketName};
 
 /// What happened to the entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -138,8 +138,8 @@ impl EntryLifecycleBuilder<'_> {
         match &event.what {
             EventKind::Delivered { message, content: PacketContent::Request { serial, .. } } => {
                 match message.from {
-                    crate::sim::Endpoint::Client(client) => Some((client, *serial)),
-                    crate::sim::Endpoint::Server(_) => None,
+                    wavetank_sim::Endpoint::Client(client) => Some((client, *serial)),
+                    wavetank_sim::Endpoint::Server(_) => None,
                 }
             }
             _ => None,

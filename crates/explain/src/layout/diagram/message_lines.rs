@@ -1,9 +1,9 @@
 //! Builds the diagram's message lines, each from the sending to the delivery or loss.
 
 use super::message_of;
-use crate::sim::{Event, EventKind, PacketName};
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use wavetank_sim::{Event, EventKind, PacketName};
 
 /// A message as a line between two events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

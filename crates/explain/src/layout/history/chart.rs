@@ -4,10 +4,10 @@ use super::labels::{label_operation, label_request, label_value};
 use super::order::{as_write, is_read, precedes, revealed_value};
 use super::spacing::{BAR, ChartInput, MARGIN, Placement, REASON, ROW};
 use super::{ClientHistoryDiagram, OperationBar, OperationBarStatus};
-use crate::i18n::say;
-use crate::kv::{KvStore, Op};
 use crate::layout::figure::{FONT_SIZE_MIN, Figure, Label, Part, Rect, Stroke, Tone, line};
 use crate::layout::text_width::{cut_end, first_fitting, width};
+use wavetank_base::i18n::say;
+use wavetank_sim::kv::{KvStore, Op};
 
 /// A history's geometry, and its drawing.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -4,13 +4,15 @@ use super::chart::HistoryChart;
 use super::labels::label_operation;
 use super::spacing::{self, BarInput, ChartInput, LABEL_SIZE};
 use super::{OPERATIONS_MAX, OperationBarStatus};
-use crate::check::history::HistoryOperation;
-use crate::check::imported_history_data::{ImportedHistory, TimeIntervalNote};
-use crate::check::linearizability::{LinearizabilityFailure, LinearizabilityReport, LinearizabilityVerdict};
-use crate::collections::by_key;
-use crate::i18n::say;
-use crate::spelling::shortened_to;
 use std::collections::BTreeSet;
+use wavetank_base::collections::by_key;
+use wavetank_base::i18n::say;
+use wavetank_base::spelling::shortened_to;
+use wavetank_check::history::HistoryOperation;
+use wavetank_check::imported_history_data::{ImportedHistory, TimeIntervalNote};
+use wavetank_check::linearizability::{
+    LinearizabilityFailure, LinearizabilityReport, LinearizabilityVerdict,
+};
 
 /// The number of ordered operations shown before a failure.
 const ORDER_MAX: usize = 50;

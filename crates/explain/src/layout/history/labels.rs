@@ -1,10 +1,10 @@
 //! Short names for clients, requests and answers.
 
-use crate::check::history::{HistoryOperation, OperationResult};
-use crate::i18n::say;
-use crate::kv::{KvOutput, Op};
 use crate::layout::text_width::shortened;
-use crate::sim::{ClientId, RequestOutcome};
+use wavetank_base::i18n::say;
+use wavetank_check::history::{HistoryOperation, OperationResult};
+use wavetank_sim::kv::{KvOutput, Op};
+use wavetank_sim::{ClientId, RequestOutcome};
 
 /// The widest request and the widest value in a label, in em.
 const REQUEST_WIDTH: f64 = 9.0;

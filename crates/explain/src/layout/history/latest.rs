@@ -3,10 +3,10 @@
 use super::labels::{label_finished, label_operation, label_request, name_client};
 use super::spacing::{self, BarInput, ChartInput, ROW};
 use super::{HistoryChart, KeyOrder, OPERATIONS_MAX, OperationBarStatus, RunHistory};
-use crate::collections::by_key;
-use crate::i18n::say;
 use crate::layout::figure::FONT_SIZE_MIN;
-use crate::sim::{ClientId, RequestOutcome};
+use wavetank_base::collections::by_key;
+use wavetank_base::i18n::say;
+use wavetank_sim::{ClientId, RequestOutcome};
 
 /// The font sizes that are tried before a request is left out.
 const FONT_SIZES: [f64; 3] = [18.0, 16.0, 14.0];

@@ -1,9 +1,9 @@
 //! Searches for one order of a key's latest requests that explains their answers.
 
 use super::RunHistory;
-use crate::check::history::{ClientHistory, HistoryOperation, OperationResult, OperationReturn};
-use crate::check::linearizability::{LinearizabilityLimits, LinearizabilityVerdict, judge};
-use crate::kv::{KvOutput, Op};
+use wavetank_check::history::{ClientHistory, HistoryOperation, OperationResult, OperationReturn};
+use wavetank_check::linearizability::{LinearizabilityLimits, LinearizabilityVerdict, judge};
+use wavetank_sim::kv::{KvOutput, Op};
 
 /// The search begins about this many requests before the end, if there are more.
 const JUDGED: usize = 60;

@@ -1,15 +1,15 @@
 //! Reads from a run what its clients asked and saw.
 
-use crate::check::history::{HistoryOperation, OperationReturn};
-use crate::check::{Property, Violation};
-use crate::collections::{sort, sort_by_key};
-use crate::kv::{KvCommand, Op};
-use crate::raft::Payload;
-use crate::sim::{
+use std::collections::BTreeMap;
+use wavetank_base::collections::{sort, sort_by_key};
+use wavetank_check::history::{HistoryOperation, OperationReturn};
+use wavetank_check::{Property, Violation};
+use wavetank_raft::Payload;
+use wavetank_sim::kv::{KvCommand, Op};
+use wavetank_sim::{
     Action, ClientId, Endpoint, Event, EventKind, FinishedRequest, RequestOutcome, SimOptions, World,
 };
-use crate::timeline::Run;
-use std::collections::BTreeMap;
+use wavetank_timeline::Run;
 
 /// The most finished requests that are read from the trace.
 const REQUESTS_MAX: usize = 400;

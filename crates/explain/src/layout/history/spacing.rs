@@ -3,12 +3,12 @@
 use super::{
     AnnotatedHistoryInterval, ClientHistoryDiagram, LinearizationPoint, OperationBar, OperationBarStatus,
 };
-use crate::check::history::HistoryOperation;
-use crate::check::imported_history_data::TimeIntervalNote;
-use crate::collections::{by_key, sort};
-use crate::i18n::say;
 use crate::layout::figure::FONT_SIZE_MIN;
 use crate::layout::text_width::width;
+use wavetank_base::collections::{by_key, sort};
+use wavetank_base::i18n::say;
+use wavetank_check::history::HistoryOperation;
+use wavetank_check::imported_history_data::TimeIntervalNote;
 
 /// The font size in a file's picture.
 pub(super) const LABEL_SIZE: f64 = 13.0;

@@ -1,9 +1,9 @@
 //! Exports the picture of a client history as an SVG on white, for print and slides.
 
 use super::{ClientHistoryDiagram, HistoryChart};
-use crate::i18n::say;
 use crate::layout::figure::{Figure, Stroke, Tone};
 use crate::layout::svg_helpers::{escaped, push_line};
+use wavetank_base::i18n::say;
 
 /// The colours of the page's light theme.
 const INK: &str = "#12202b";

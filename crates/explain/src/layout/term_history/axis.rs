@@ -1,6 +1,6 @@
 //! The visible range of the term history: zooming, panning and axis ticks.
 
-use crate::timeline::SeriesPoint;
+use wavetank_timeline::SeriesPoint;
 
 /// The unit of the horizontal axis.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -4,12 +4,12 @@
 //! and skipped by binary search.
 
 use super::axis::{TermHistoryAxisUnit, VisibleAxisRange};
-use crate::raft::{RoleName, ServerId, ServerSet};
-use crate::timeline::term_history::{
+use wavetank_raft::{RoleName, ServerId, ServerSet};
+use wavetank_timeline::term_history::{
     LeaderConfiguration, NotableEventKind, RecordedCutLinks, ServerProcessStatus, ServerStatusRoleTerm,
     TermHistory, TermHistoryEvent, TimedNotableEvent,
 };
-use crate::timeline::{SeriesPoint, TimeSeries};
+use wavetank_timeline::{SeriesPoint, TimeSeries};
 
 /// Of the items that merge into one pixel, at most this many are searched for the most notable.
 const MERGE_SEARCH_MAX: usize = 16;
@@ -188,7 +188,7 @@ pub fn sides(cuts: &RecordedCutLinks, servers: u8) -> Vec<ServerSet> {
         }
         sides.push(side);
     }
-    crate::collections::sort_by_key(&mut sides, |side| std::cmp::Reverse(side.len()));
+    wavetank_base::collections::sort_by_key(&mut sides, |side| std::cmp::Reverse(side.len()));
     sides
 }
 

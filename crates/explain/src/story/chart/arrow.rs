@@ -1,6 +1,6 @@
 //! A message with the events at its two ends.
 
-use crate::sim::{Event, EventId, EventKind, PacketContent, PacketName};
+use wavetank_sim::{Event, EventId, EventKind, PacketContent, PacketName};
 
 pub(super) struct Arrow<'a> {
     pub name: PacketName,

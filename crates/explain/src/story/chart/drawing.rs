@@ -4,12 +4,12 @@ use super::lanes::{Lane, Lanes, MARGIN, name_lane};
 use super::moments::Excerpt;
 use super::placement::{Flight, Placement};
 use super::{MessageChart, PartSubject, words};
-use crate::i18n::say;
 use crate::layout::diagram::{DiagramRow, event_endpoint};
 use crate::layout::figure::{FONT_SIZE_MIN, Figure, Label, Part, Rect, Stroke, Tone, line};
 use crate::layout::text_width::width;
-use crate::raft::{RoleName, ServerId};
-use crate::sim::{EventId, EventKind, ServerSummary};
+use wavetank_base::i18n::say;
+use wavetank_raft::{RoleName, ServerId};
+use wavetank_sim::{EventId, EventKind, ServerSummary};
 
 /// The length of an arrowhead.
 const HEAD: f64 = 9.0;

@@ -2,9 +2,9 @@
 
 use super::{MessageChart, PartSubject};
 use crate::layout::diagram::{EVENTS_MAX, SpaceTimeDiagram, follow};
-use crate::raft::{Index, Term};
-use crate::sim::EventId;
-use crate::timeline::Run;
+use wavetank_raft::{Index, Term};
+use wavetank_sim::EventId;
+use wavetank_timeline::Run;
 
 impl MessageChart {
     /// Keeps an entry's way, from the client's request until each server has applied it.

@@ -1,13 +1,13 @@
 //! Orders the lanes by the sides of a partition, and gives each its height.
 
 use super::ChartOptions;
-use crate::i18n::say;
 use crate::layout::diagram::DiagramRow;
 use crate::layout::figure::{FONT_SIZE_MIN, LINE_HEIGHT};
 use crate::layout::history::labels::name_client;
 use crate::layout::text_width::width;
-use crate::raft::{ServerId, ServerSet};
 use std::collections::BTreeSet;
+use wavetank_base::i18n::say;
+use wavetank_raft::{ServerId, ServerSet};
 
 /// The least and the greatest distance between two lanes.
 const PITCHES: (f64, f64) = (20.0, 130.0);

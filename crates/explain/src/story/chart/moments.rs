@@ -4,16 +4,16 @@ use super::ChartOptions;
 use super::arrow::{Arrow, read_arrival};
 use super::words::{self, Note};
 use crate::account::{Deed, has_deed};
-use crate::collections::by_key;
 use crate::layout::sides::groups;
-use crate::raft::{AppendOutcome, MessageBody, ServerSet};
-use crate::sim::{
-    CutLinks, Event, EventId, EventKind, PacketContent, PacketName, Server, ServerSummary, World,
-};
-use crate::timeline::Run;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 use std::sync::Arc;
+use wavetank_base::collections::by_key;
+use wavetank_raft::{AppendOutcome, MessageBody, ServerSet};
+use wavetank_sim::{
+    CutLinks, Event, EventId, EventKind, PacketContent, PacketName, Server, ServerSummary, World,
+};
+use wavetank_timeline::Run;
 
 /// More moments than this fit no screen, unless they are repeats.
 const MOMENTS_MAX: usize = 240;

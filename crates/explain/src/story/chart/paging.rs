@@ -5,12 +5,12 @@ use super::lanes::Lanes;
 use super::moments::{Excerpt, Moment};
 use super::placement::Placement;
 use super::repeats::count_repeats;
-use crate::collections::by_key;
 use crate::layout::diagram::{DiagramRow, event_endpoint};
 use crate::layout::figure::FONT_SIZE_MIN;
-use crate::raft::ServerSet;
-use crate::sim::EventId;
 use std::collections::BTreeSet;
+use wavetank_base::collections::by_key;
+use wavetank_raft::ServerSet;
+use wavetank_sim::EventId;
 
 const FONT_SIZE_MAX: f64 = 16.0;
 /// The share of a full chart that a turn of the page clears.

@@ -10,8 +10,8 @@ use super::words;
 use crate::layout::diagram::event_endpoint;
 use crate::layout::figure::{FONT_SIZE_MIN, Label, Rect, Tone};
 use crate::layout::text_width::{cut_end, width};
-use crate::sim::{Event, PacketName};
 use std::collections::BTreeMap;
+use wavetank_sim::{Event, PacketName};
 
 /// The room that is kept for a count of repeats, in em.
 const COUNT_WIDTH: f64 = 2.2;

@@ -6,9 +6,9 @@ use super::arrow::Arrow;
 use super::moments::Moment;
 use crate::account::Deed;
 use crate::layout::diagram::{DiagramRow, event_endpoint};
-use crate::raft::MessageBody;
-use crate::sim::{EventId, EventKind, PacketContent};
 use std::collections::BTreeMap;
+use wavetank_raft::MessageBody;
+use wavetank_sim::{EventId, EventKind, PacketContent};
 
 #[derive(Default)]
 struct Exchange<'a> {

@@ -2,18 +2,18 @@
 
 use super::arrow::{Arrow, read_arrival};
 use crate::account::{Ballot, Deed, Importance, Prompt, Replication, Span};
-use crate::i18n::{LocalizedText, say};
-use crate::kv::Op;
 use crate::layout::figure::Tone;
 use crate::layout::history::labels::{label_finished, label_request};
 use crate::layout::text_width::shortened;
-use crate::raft::{AppendOutcome, Index, MessageBody, RoleName, Term};
-use crate::sim::{
+use crate::why_questions::entry_before;
+use wavetank_base::i18n::{LocalizedText, say};
+use wavetank_raft::{AppendOutcome, Index, MessageBody, RoleName, Term};
+use wavetank_sim::kv::Op;
+use wavetank_sim::{
     Action, ClientReply, Event, EventId, EventKind, FinishedRequest, PacketContent, RequestOutcome,
     ServerStateChange,
 };
-use crate::timeline::Run;
-use crate::why_questions::entry_before;
+use wavetank_timeline::Run;
 
 /// The widest command in a note, in em.
 const COMMAND_WIDTH: f64 = 9.0;

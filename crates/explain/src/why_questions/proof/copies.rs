@@ -1,10 +1,10 @@
 //! When each server had an entry. `None` always means that the trace does not show it.
 
-use crate::explain::{delivered_message, written_entry};
-use crate::raft::{Index, MessageBody, RoleName, ServerId, Term};
-use crate::sim::{Event, EventId, ServerStateChange, ServerSummary};
-use crate::timeline::Run;
+use crate::sentences::{delivered_message, written_entry};
 use crate::why_questions::fault_model_compliance::was_always_sound;
+use wavetank_raft::{Index, MessageBody, RoleName, ServerId, Term};
+use wavetank_sim::{Event, EventId, ServerStateChange, ServerSummary};
+use wavetank_timeline::Run;
 
 pub(super) struct Copies {
     index: Index,

@@ -2,10 +2,10 @@
 
 use super::copies::Copies;
 use crate::account::{Ballot, Deed, Denial};
-use crate::explain::{EventDescriptionContext, count_votes};
-use crate::raft::{Configuration, RoleName, ServerId, ServerSet, Term};
-use crate::sim::{Event, EventId};
-use crate::timeline::Run;
+use crate::sentences::{EventDescriptionContext, count_votes};
+use wavetank_raft::{Configuration, RoleName, ServerId, ServerSet, Term};
+use wavetank_sim::{Event, EventId};
+use wavetank_timeline::Run;
 
 /// One candidate's attempt to lead one term.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -2,12 +2,12 @@
 
 use crate::go_lab::protocol::command_conversion::{command_payload, empty_disk, unsigned};
 use crate::go_lab::protocol::kit_protocol::ApplyMessage;
-use crate::i18n::LocalizedText;
 use crate::judge::GuestTestFinding;
-use crate::raft::{Entry, Index, Log, ServerId};
-use crate::sim::guest_values::UNKNOWN_TERM;
 use crate::stages_and_checks::JudgeCheck;
 use crate::verdict_text::say;
+use wavetank_base::i18n::LocalizedText;
+use wavetank_raft::{Entry, Index, Log, ServerId};
+use wavetank_sim::guest_values::UNKNOWN_TERM;
 
 /// The first command that was applied at each index, and each server's progress in applying.
 pub struct AppliedCommandsChecker {

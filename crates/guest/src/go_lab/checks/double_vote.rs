@@ -5,10 +5,10 @@ use super::findings::TimedFinding;
 use crate::go_lab::step_recorder::RecordedLabStep;
 use crate::judge::GuestTestFinding;
 use crate::protocol::server_step_record::GuestInput;
-use crate::raft::{ServerId, Term};
 use crate::stages_and_checks::JudgeCheck;
 use crate::verdict_text::{say, with_hint};
 use std::collections::{BTreeMap, BTreeSet};
+use wavetank_raft::{ServerId, Term};
 
 /// How many steps between the two votes are shown for changing a field about votes.
 const CHANGES_SHOWN: usize = 4;

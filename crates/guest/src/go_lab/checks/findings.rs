@@ -1,9 +1,9 @@
 //! Collects the problems found in one run of a Go solution, and decides which of them end the run.
 
-use crate::i18n::LocalizedText;
 use crate::judge::GuestTestFinding;
-use crate::sim::EventId;
 use crate::stages_and_checks::{FindingSeverity, JudgeCheck, MistakeConsequence};
+use wavetank_base::i18n::LocalizedText;
+use wavetank_sim::EventId;
 
 /// A problem in a Go solution, with the event and the time at which it was found.
 #[derive(Clone, Debug)]

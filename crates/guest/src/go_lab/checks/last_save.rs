@@ -2,10 +2,10 @@
 //! give it back.
 
 use crate::go_lab::protocol::kit_protocol::{GoKitResponse, SavedField};
-use crate::i18n::{LocalizedText, LocalizedTextArgument};
 use crate::protocol::server_step_record::GuestStep;
-use crate::raft::ServerId;
 use crate::verdict_text::say;
+use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument};
+use wavetank_raft::ServerId;
 
 /// A server's last save since it started.
 #[derive(Default)]

@@ -3,11 +3,11 @@
 use crate::go_lab::protocol::rpc_conversion::{RpcAsWritten, SentRpcMessage};
 use crate::go_lab::step_recorder::describe_message;
 use crate::judge::GuestTestFinding;
-use crate::raft::ServerId;
 use crate::stages_and_checks::JudgeCheck;
 use crate::verdict_text::say;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
+use wavetank_raft::ServerId;
 
 /// This many requests to one server within an election timeout are far more than heartbeats and repairs need.
 const FLOOD_REQUESTS: usize = 200;

@@ -6,8 +6,8 @@
 use crate::go_lab::fields::state_inference::ObservedVotesAndLeaders;
 use crate::judge::GuestTestFinding;
 use crate::protocol::server_step_record::{GuestInput, GuestStep, common_prefix};
-use crate::raft::{AppendOutcome, Index, Message, MessageBody};
 use crate::stages_and_checks::{FindingSeverity, JudgeCheck, MistakeConsequence};
+use wavetank_raft::{AppendOutcome, Index, Message, MessageBody};
 
 /// A step, with the earlier observations that decide how severe its findings are.
 pub struct FindingSeverityContext<'a> {

@@ -2,12 +2,12 @@
 
 use crate::go_lab::protocol::kit_protocol::{GoKitResponse, PaperRpcKind};
 use crate::go_lab::protocol::rpc_conversion::SentRpcMessage;
-use crate::i18n::LocalizedText;
 use crate::judge::GuestTestFinding;
 use crate::protocol::server_step_record::{GuestStep, common_prefix};
-use crate::raft::{Index, Log, MessageBody, ServerId};
 use crate::stages_and_checks::JudgeCheck;
 use crate::verdict_text::say;
+use wavetank_base::i18n::LocalizedText;
+use wavetank_raft::{Index, Log, MessageBody, ServerId};
 
 /// What one server's Persister holds as its snapshot. This is known of a black box too.
 #[derive(Clone, Copy, Default)]

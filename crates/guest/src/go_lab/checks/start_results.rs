@@ -1,13 +1,13 @@
 //! Checks what `Start` returns, against `GetState` and against the index at which the command is applied.
 
 use crate::go_lab::protocol::kit_protocol::{ApplyMessage, StartCallResult};
-use crate::i18n::LocalizedText;
 use crate::judge::GuestTestFinding;
 use crate::protocol::server_step_record::GuestStep;
-use crate::raft::ServerId;
 use crate::stages_and_checks::JudgeCheck;
 use crate::verdict_text::say;
 use std::collections::HashMap;
+use wavetank_base::i18n::LocalizedText;
+use wavetank_raft::ServerId;
 
 /// The results for the commands that have not been applied yet.
 #[derive(Default)]

@@ -3,9 +3,9 @@
 use crate::go_lab::fields::state_inference::ObservedVotesAndLeaders;
 use crate::judge::GuestTestFinding;
 use crate::protocol::server_step_record::GuestStep;
-use crate::raft::{HardState, MessageBody};
 use crate::stages_and_checks::JudgeCheck;
 use crate::verdict_text::say;
+use wavetank_raft::{HardState, MessageBody};
 
 /// Reports a server that became leader without having persisted its vote for itself.
 pub fn find_unsaved_win(step: &GuestStep) -> Option<GuestTestFinding> {

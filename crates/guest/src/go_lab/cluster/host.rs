@@ -2,7 +2,6 @@
 //! converts it into effects.
 
 use super::server_state::GoLabServerState;
-use crate::check::{Property, Violation};
 use crate::cluster::guest_host::GuestHost;
 use crate::go_lab::checks::applied_commands::AppliedCommandsChecker;
 use crate::go_lab::checks::findings::{RunFindings, TimedFinding};
@@ -20,20 +19,21 @@ use crate::go_lab::protocol::kit_protocol::{
 use crate::go_lab::protocol::pending_rpcs::PendingRpcs;
 use crate::go_lab::protocol::rpc_conversion::SentRpcMessage;
 use crate::go_lab::step_recorder::{LabStepRecorder, RecordedLabStep};
-use crate::i18n::{LocalizedText, NameSpellingStyle};
 use crate::judge::GuestTestFinding;
 use crate::program::process::lock;
 use crate::protocol::server_step_record::{GuestInput, GuestStep, ReportedState};
-use crate::raft::{self, Index, ServerId};
-use crate::sim::guest_server_interface::{GuestStepInput, GuestStepResult};
-use crate::sim::{Event, EventKind, PacketName, Setup};
 use crate::stages_and_checks::JudgeCheck;
-use crate::timeline::guest_steps::{RecordedGuestStep, RecordedGuestSteps};
 use crate::timing::time_scale::GuestTimeScale;
 use crate::transcript_step::{FailureTranscriptStep, RecordedStepSummary};
 use crate::verdict_text::say;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
+use wavetank_base::i18n::{LocalizedText, NameSpellingStyle};
+use wavetank_check::{Property, Violation};
+use wavetank_raft::{Index, ServerId};
+use wavetank_sim::guest_server_interface::{GuestStepInput, GuestStepResult};
+use wavetank_sim::{Event, EventKind, PacketName, Setup};
+use wavetank_timeline::guest_steps::{RecordedGuestStep, RecordedGuestSteps};
 
 /// A run ends after this much work. The faults and the check of recovery have lower limits of their own.
 const WORK_MAX: u64 = 300_000;
@@ -156,8 +156,10 @@ impl GoLabHost {
 
     fn read_input(&self, call: &GuestStepInput) -> Option<GoKitInput> {
         Some(match (call.input, call.event.map(|event| &event.what)) {
-            (raft::Input::Started, _) => GoKitInput::Start,
-            (raft::Input::Proposed(payloads), _) => GoKitInput::Command(command_number(payloads.first()?)?),
+            (wavetank_raft::Input::Started, _) => GoKitInput::Start,
+            (wavetank_raft::Input::Proposed(payloads), _) => {
+                GoKitInput::Command(command_number(payloads.first()?)?)
+            }
             (_, Some(EventKind::Delivered { message, .. })) => {
                 GoKitInput::Message(self.calls.find(*message)?)
             }
@@ -295,9 +297,9 @@ impl GuestHost for GoLabHost {
         let mut report = server_state.report(call.world, &self.applied, &self.cluster);
         let has_fired = matches!(input, GoKitInput::Start | GoKitInput::Wake);
         report.effects.extend(server_state.wakes.schedule(call, has_fired, self.timing));
-        report
-            .effects
-            .extend(self.calls.dispatch(sent).into_iter().map(|message| raft::Effect::Send(message, None)));
+        report.effects.extend(
+            self.calls.dispatch(sent).into_iter().map(|message| wavetank_raft::Effect::Send(message, None)),
+        );
 
         self.servers.insert(server, server_state);
         if self.records {

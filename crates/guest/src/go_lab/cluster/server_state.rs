@@ -15,14 +15,14 @@ use crate::go_lab::fields::state_inference::{
 use crate::go_lab::protocol::command_conversion::{empty_disk, unsigned};
 use crate::go_lab::protocol::kit_protocol::{GetStateResult, GoFieldOverrides, GoKitResponse};
 use crate::go_lab::protocol::rpc_conversion::SentRpcMessage;
-use crate::i18n::LocalizedText;
 use crate::judge::{GuestTestFinding, ServerObservations, StepCheckContext, judge};
 use crate::protocol::server_step_record::{GuestEffect, GuestInput, GuestMessage, GuestStep, ReportedState};
-use crate::raft::{self, DurableState, HardState, Index, MessageBody, RoleName, ServerId, Term};
-use crate::sim::guest_server_interface::GuestStepResult;
-use crate::sim::{Server, World};
 use crate::stages_and_checks::{FindingSeverity, JudgeCheck};
 use crate::verdict_text::say;
+use wavetank_base::i18n::LocalizedText;
+use wavetank_raft::{DurableState, HardState, Index, MessageBody, RoleName, ServerId, Term};
+use wavetank_sim::guest_server_interface::GuestStepResult;
+use wavetank_sim::{Server, World};
 
 pub struct GoLabServerState {
     server: ServerId,
@@ -299,9 +299,12 @@ impl GoLabServerState {
 
         let log = if self.is_black_box { applied.log(server) } else { &state.log };
         let change = compare_logs(mirror.node.log(), log, self.choose_shown_snapshot(world, applied));
-        let mut effects = Vec::from_iter(change.snapshot.map(|write| raft::Effect::Restore(write.snapshot)));
+        let mut effects =
+            Vec::from_iter(change.snapshot.map(|write| wavetank_raft::Effect::Restore(write.snapshot)));
         let applied = applied.last_index(server).min(log.last_index());
-        effects.extend((mirror.applied.0 + 1..=applied.0).map(|index| raft::Effect::Apply(Index(index))));
+        effects.extend(
+            (mirror.applied.0 + 1..=applied.0).map(|index| wavetank_raft::Effect::Apply(Index(index))),
+        );
 
         // Until part C, which has crashes, the solution's state is saved automatically.
         let disk = if cluster.saves {

@@ -1,7 +1,7 @@
 //! Works out the changes that bring the simulator's copy of a Go server's log and disk up to date.
 
-use crate::raft::{DiskWrite, DurableState, Effect, Index, Log, LogSuffix, SnapshotWrite, WriteToken};
-use crate::sim::guest_values::compact_log;
+use wavetank_raft::{DiskWrite, DurableState, Effect, Index, Log, LogSuffix, SnapshotWrite, WriteToken};
+use wavetank_sim::guest_values::compact_log;
 
 /// The changes to one log: first a new snapshot, and then new entries.
 pub struct MirroredLogChange {

@@ -3,10 +3,10 @@
 use super::host::{GoLabHost, GoSolutionUnderTest};
 use crate::cluster::test_cluster_run::{GuestTestRun, empty_followers};
 use crate::go_lab::protocol::command_conversion::command_op;
-use crate::raft::{ServerId, ServerSet};
-use crate::sim::notation::ServerShorthand;
-use crate::sim::{Action, Setup, SimOptions, World};
 use crate::stage_tests::liveness::SECOND_US;
+use wavetank_raft::{ServerId, ServerSet};
+use wavetank_sim::notation::ServerShorthand;
+use wavetank_sim::{Action, Setup, SimOptions, World};
 
 pub type GoLabTestRun = GuestTestRun<GoLabHost>;
 

@@ -4,10 +4,10 @@
 //! often than its timers ask. They still fire at their own times, but what they send leaves a little later.
 
 use crate::protocol::server_step_record::{GuestInput, GuestStep};
-use crate::raft::{Effect, MessageBody, Timer, TimerRange};
-use crate::sim::guest_server_interface::GuestStepInput;
-use crate::sim::{RandomSamplePurpose, sample, within};
 use crate::timing::time_scale::GuestTimeScale;
+use wavetank_raft::{Effect, MessageBody, Timer, TimerRange};
+use wavetank_sim::guest_server_interface::GuestStepInput;
+use wavetank_sim::{RandomSamplePurpose, sample, within};
 
 // These times suit the paper's election timeouts of 150 ms and more, and are scaled to the solution's.
 /// The least time between two wake-ups of a server that has just done something.

@@ -1,8 +1,8 @@
 //! Says which checks to leave out if some fields of a solution may not mean what they do in Figure 2.
 
 use crate::protocol::server_step_record::GuestStep;
-use crate::raft::MessageBody;
 use crate::stages_and_checks::JudgeCheck;
+use wavetank_raft::MessageBody;
 
 /// Fields that a check compares with each other, so that any of them may be the misread one. Each is a variant
 /// of the message `lab-unchecked`.

@@ -6,8 +6,8 @@ use crate::go_lab::protocol::kit_protocol::{GoFieldOverrides, GoOwnField, PaperR
 use crate::go_lab::protocol::rpc_conversion::SentRpcMessage;
 use crate::go_lab::step_recorder::RecordedLabStep;
 use crate::protocol::server_step_record::{GuestStep, ReportedState};
-use crate::raft::{Index, Log};
 use std::collections::{BTreeMap, BTreeSet};
+use wavetank_raft::{Index, Log};
 
 const OFFSETS: [i64; 3] = [0, -1, 1];
 

@@ -3,8 +3,8 @@
 use crate::go_lab::protocol::command_conversion::{empty_disk, read_entry, unsigned};
 use crate::go_lab::protocol::kit_protocol::GoStateFieldsUpdate;
 use crate::protocol::server_step_record::ReportedState;
-use crate::raft::{DurableState, HardState, Index, Log, Message, MessageBody, RoleName, ServerId, Term};
 use std::collections::{BTreeMap, BTreeSet};
+use wavetank_raft::{DurableState, HardState, Index, Log, Message, MessageBody, RoleName, ServerId, Term};
 
 /// The Raft fields of a Go server's memory or disk, as last reported.
 pub struct GoRaftStateFields {
@@ -84,7 +84,7 @@ impl ObservedVotesAndLeaders {
         let has_voted = |candidate: &ServerId| self.votes.contains(&(voter, term, *candidate));
         // Some solutions overwrite votedFor with the term's leader, which also prevents a second vote.
         let replaced = || {
-            ServerId::first(crate::raft::MAX_SERVERS).find(has_voted).filter(|_| self.has_led(term, noted))
+            ServerId::first(wavetank_raft::MAX_SERVERS).find(has_voted).filter(|_| self.has_led(term, noted))
         };
         Some(noted).filter(has_voted).or_else(replaced)
     }

@@ -1,8 +1,8 @@
 //! Converts a Go solution's commands and entries into the simulator's types.
 
 use super::kit_protocol::GoKitLogEntry;
-use crate::kv::{KvCommand, Op};
-use crate::raft::{Configuration, DurableState, Entry, Payload, Term};
+use wavetank_raft::{Configuration, DurableState, Entry, Payload, Term};
+use wavetank_sim::kv::{KvCommand, Op};
 
 /// Returns the operation for a command, which is a plain number as in MIT's tests.
 pub fn command_op(number: u64) -> Op {

@@ -1,16 +1,16 @@
 //! The JSON protocol with the Go process that runs a solution (`kits/go/protocol/lines.go`).
 
-use crate::i18n::LocalizedText;
 use crate::program::process::GuestLineTransport;
 use crate::program::program_pool::PooledConnection;
 use crate::protocol::codec::excerpt;
 use crate::protocol::printed_output::PRINTED_MAX;
-use crate::raft::ServerId;
 use crate::stages_and_checks::JudgeCheck;
 use crate::verdict_text::say;
 use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
+use wavetank_base::i18n::LocalizedText;
+use wavetank_raft::ServerId;
 
 /// The paper's fields of a server that `--field` can map to a solution's own.
 pub const STATE_FIELDS: [&str; 8] = [

@@ -3,9 +3,9 @@
 
 use super::kit_protocol::{GoKitMessage, PaperRpcKind};
 use super::rpc_conversion::SentRpcMessage;
-use crate::raft::{Message, ServerId, Term};
-use crate::sim::{Action, Event, EventKind, PacketName};
 use std::collections::{BTreeMap, HashMap};
+use wavetank_raft::{Message, ServerId, Term};
+use wavetank_sim::{Action, Event, EventKind, PacketName};
 
 #[derive(Default)]
 pub struct PendingRpcs {

@@ -3,13 +3,13 @@
 use super::command_conversion::{read_entry, unsigned};
 use super::kit_protocol::{GoKitLogEntry, GoKitMessage, GoOwnField, GoSnapshotBytes, PaperRpcKind};
 use crate::protocol::server_step_record::GuestMessage;
-use crate::raft::{
-    AppendOutcome, HeartbeatRound, Index, Message, MessageBody, ServerId, SnapshotOutcome, Term,
-};
-use crate::sim::guest_values::create_install_snapshot;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 use std::sync::Arc;
+use wavetank_raft::{
+    AppendOutcome, HeartbeatRound, Index, Message, MessageBody, ServerId, SnapshotOutcome, Term,
+};
+use wavetank_sim::guest_values::create_install_snapshot;
 
 type PaperFields = Map<String, Value>;
 /// An error is the paper's name of a field that was not found.

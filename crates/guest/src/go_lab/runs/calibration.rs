@@ -12,12 +12,12 @@ use crate::go_lab::protocol::command_conversion::command_number;
 use crate::go_lab::protocol::kit_protocol::GoFieldOverrides;
 use crate::go_lab::step_recorder::RecordedLabStep;
 use crate::go_lab::violation_cause::find_step;
-use crate::i18n::LocalizedText;
-use crate::raft::{Log, Term};
-use crate::sim::Action;
 use crate::stage_tests::liveness::{SECOND_US, elect};
 use crate::stages_and_checks::JudgeCheck;
 use crate::verdict_text::say;
+use wavetank_base::i18n::LocalizedText;
+use wavetank_raft::{Log, Term};
+use wavetank_sim::Action;
 
 /// More than lie between two snapshots of a calm run, so that an isolated server needs one.
 const COMMANDS_PER_ROUND: u64 = 5;

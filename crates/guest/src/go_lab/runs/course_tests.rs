@@ -9,10 +9,10 @@ use crate::go_lab::cluster::test_cluster_control::{
 use crate::go_lab::part::GoLabPart;
 use crate::go_lab::protocol::kit_protocol::PaperRpcKind;
 use crate::judge::GuestTestFinding;
-use crate::raft::{Index, ServerId, Term};
 use crate::stage_tests::liveness::{SECOND_US, elect};
 use crate::stages_and_checks::JudgeCheck;
 use crate::verdict_text::say;
+use wavetank_raft::{Index, ServerId, Term};
 
 /// How long the tests wait for a leader.
 const ELECTION_US: u64 = 5 * SECOND_US;

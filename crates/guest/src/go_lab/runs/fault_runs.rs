@@ -7,15 +7,15 @@ use crate::cluster::guest_host::GuestHost;
 use crate::go_lab::cluster::host::{GoLabHost, GoSolutionUnderTest};
 use crate::go_lab::cluster::test_cluster_control::{GoLabTestRun, begin, isolate, isolate_only, propose};
 use crate::go_lab::part::GoLabPart;
-use crate::raft::ServerId;
-use crate::sim::chaos::{self, perturb_message};
-use crate::sim::{
+use crate::stage_tests::fault_script::{FaultRunSubject, GuestFaultScript};
+use crate::stage_tests::liveness::SECOND_US;
+use wavetank_raft::ServerId;
+use wavetank_sim::chaos::{self, perturb_message};
+use wavetank_sim::{
     Action, NetworkLinkOptions, Packet, PacketContent, PacketName, RandomSamplePurpose, Seed, Setup,
     SimOptions, World, sample, within,
 };
-use crate::stage_tests::fault_script::{FaultRunSubject, GuestFaultScript};
-use crate::stage_tests::liveness::SECOND_US;
-use crate::timeline::Recording;
+use wavetank_timeline::Recording;
 
 /// How long a run injects faults, before scaling to the solution's election timeout.
 pub const FAULTS_DURATION_US: u64 = 5 * SECOND_US;

@@ -5,11 +5,11 @@ use crate::go_lab::checks::findings::TimedFinding;
 use crate::go_lab::cluster::test_cluster_control::{GoLabTestRun, propose};
 use crate::go_lab::part::GoLabPart;
 use crate::judge::GuestTestFinding;
-use crate::raft::ServerId;
-use crate::sim::Action;
 use crate::stage_tests::liveness::{ENTRY_US, SECOND_US, keep_leader, wait_while_leader, with_a_leader};
 use crate::stages_and_checks::{FindingSeverity, JudgeCheck};
 use crate::verdict_text::say;
+use wavetank_raft::ServerId;
+use wavetank_sim::Action;
 
 // These times suit the paper's election timeouts, and are scaled to the solution's.
 /// The interval at which a command is retried, as MIT's tester does.

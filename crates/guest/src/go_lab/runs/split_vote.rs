@@ -2,9 +2,9 @@
 //! meet it, and a black box shows the mistake in no other way.
 
 use crate::go_lab::cluster::test_cluster_control::{GoLabTestRun, isolate_only};
-use crate::raft::{ServerId, Term};
-use crate::sim::{Action, Packet, PacketContent, PacketName};
 use crate::stage_tests::liveness::SECOND_US;
+use wavetank_raft::{ServerId, Term};
+use wavetank_sim::{Action, Packet, PacketContent, PacketName};
 
 /// How long each phase may take, at the paper's time scale.
 const PHASE_US: u64 = SECOND_US;

@@ -1,9 +1,9 @@
 //! Measures a Go solution's election timeout, to which all times of its tests are scaled.
 
 use crate::go_lab::protocol::kit_protocol::{GoKitConnection, GoKitInput, GoKitRunSettings};
-use crate::raft::{ServerId, TimerRange};
 use crate::stage_tests::liveness::SECOND_US;
 use crate::timing::time_scale::GuestTimeScale;
+use wavetank_raft::{ServerId, TimerRange};
 
 /// Measuring ends after this many elections, or at `PROBE_US`.
 const ELECTIONS: usize = 16;

@@ -18,11 +18,11 @@ use crate::protocol::field_naming::FieldNaming;
 use crate::protocol::server_step_record::{
     DeclaredExtensions, ELECTION, GuestEffect, GuestInput, GuestMessage, GuestStep, ReportedState,
 };
-use crate::raft::{
+use std::collections::BTreeMap;
+use wavetank_raft::{
     AppendOutcome, Configuration, DurableState, Entry, HeartbeatRound, Index, Message, MessageBody, Payload,
     RoleName, ServerId, Term, TimerRange,
 };
-use std::collections::BTreeMap;
 
 const TIMER_US: u64 = 40_000;
 

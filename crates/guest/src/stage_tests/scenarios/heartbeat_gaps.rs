@@ -4,12 +4,12 @@
 use super::initial_clusters::sole_candidate;
 use crate::cluster::protocol_host::GuestUnderTest;
 use crate::cluster::test_cluster_run::{GuestTestRun, empty_followers};
-use crate::i18n::all;
 use crate::judge::GuestTestFinding;
-use crate::raft::{MessageBody, ServerId, Term};
 use crate::stage_tests::liveness::{SECOND_US, elect, replicate, wait_while_leader};
 use crate::stages_and_checks::{CourseStage, FindingSeverity, JudgeCheck};
 use crate::verdict_text::say;
+use wavetank_base::i18n::all;
+use wavetank_raft::{MessageBody, ServerId, Term};
 
 /// How long the leader is watched, before scaling to its election timeout.
 const WATCHED_SECONDS: u64 = 10;

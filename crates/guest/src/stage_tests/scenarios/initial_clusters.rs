@@ -2,10 +2,10 @@
 
 use crate::cluster::protocol_host::GuestUnderTest;
 use crate::cluster::test_cluster_run::{GuestTestRun, empty_followers};
-use crate::raft::{ServerSet, TimerRange};
-use crate::sim::notation::{self, ServerShorthand};
-use crate::sim::{NetworkLinkOptions, Setup, SimOptions};
 use crate::stage_tests::liveness::SECOND_US;
+use wavetank_raft::{ServerSet, TimerRange};
+use wavetank_sim::notation::{self, ServerShorthand};
+use wavetank_sim::{NetworkLinkOptions, Setup, SimOptions};
 
 pub fn parse_state(shorthand: &str) -> Vec<ServerShorthand> {
     notation::parse(shorthand).expect("the scenes' states are valid")

@@ -3,12 +3,12 @@
 use super::initial_clusters::{guest_cluster, mixed_cluster, parse_state};
 use crate::cluster::protocol_host::GuestUnderTest;
 use crate::cluster::test_cluster_run::GuestTestRun;
-use crate::kv::Op;
-use crate::raft::{Index, ServerSet, Term, Timer};
-use crate::sim::{Action, NetworkLinkOptions};
 use crate::stage_tests::fault_runs::sample_fault_run;
 use crate::stage_tests::liveness::{SECOND_US, elect};
 use crate::stages_and_checks::CourseStage;
+use wavetank_raft::{Index, ServerSet, Term, Timer};
+use wavetank_sim::kv::Op;
+use wavetank_sim::{Action, NetworkLinkOptions};
 
 /// S3 is down, so our S2 needs the vote of S1.
 const NEEDED_VOTE: &str = "S1:F0 - / S2:F0 - / S3:x0 -";

@@ -6,11 +6,11 @@ use crate::cluster::guest_host::GuestHost;
 use crate::cluster::protocol_host::GuestUnderTest;
 use crate::cluster::test_cluster_run::GuestTestRun;
 use crate::judge::GuestTestFinding;
-use crate::raft::{ServerId, Term, Timer};
-use crate::sim::{Action, NetworkLinkOptions};
 use crate::stage_tests::liveness::elect;
 use crate::stages_and_checks::{CourseStage, FindingSeverity, JudgeCheck, MistakeConsequence};
 use crate::verdict_text::say;
+use wavetank_raft::{ServerId, Term, Timer};
+use wavetank_sim::{Action, NetworkLinkOptions};
 
 /// How long a server is observed, in multiples of its longest election timeout. One that sleeps and then
 /// checks a flag needs two.

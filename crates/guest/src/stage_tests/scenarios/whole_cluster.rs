@@ -5,15 +5,15 @@ use crate::cluster::guest_host::GuestHost;
 use crate::cluster::protocol_host::GuestUnderTest;
 use crate::cluster::test_cluster_run::{GuestTestRun, empty_followers};
 use crate::judge::GuestTestFinding;
-use crate::kv::Op;
 use crate::program::process::lock;
-use crate::raft::{MessageBody, ServerId, ServerSet, Term, TimerRange};
 use crate::report::failure_report::FindingDescription;
-use crate::sim::{Action, NetworkLinkOptions, Workload};
 use crate::stage_tests::liveness::{SECOND_US, elect, keep_leader, propose, replicate, replicate_with};
 use crate::stages_and_checks::{CourseStage, JudgeCheck, MistakeConsequence};
 use crate::verdict_text::say;
 use std::collections::BTreeMap;
+use wavetank_raft::{MessageBody, ServerId, ServerSet, Term, TimerRange};
+use wavetank_sim::kv::Op;
+use wavetank_sim::{Action, NetworkLinkOptions, Workload};
 
 const FIGURE_7: &str = "S1:L8 1114455666 / S2:F8 111445566 / S3:F8 1114 / S4:F8 11144556666 / \
                         S5:F8 111445566677 / S6:F8 1114444 / S7:F8 11122233333";

@@ -4,11 +4,11 @@
 use super::{StepTest, StepTestMove, StepTestMoveRecorder};
 use crate::cluster::protocol_host::GuestUnderTest;
 use crate::cluster::test_cluster_run::GuestTestRun;
-use crate::raft::{Index, Options, RoleName, ServerId, Term, Timer};
-use crate::sim::notation::ServerShorthand;
-use crate::sim::{Setup, SimOptions};
 use crate::stages_and_checks::CourseStage;
 use StepTestInstruction::*;
+use wavetank_raft::{Index, Options, RoleName, ServerId, Term, Timer};
+use wavetank_sim::notation::ServerShorthand;
+use wavetank_sim::{Setup, SimOptions};
 
 /// One instruction of a test case. The server under test is S1, and a `u8` is the number of a built-in
 /// server.

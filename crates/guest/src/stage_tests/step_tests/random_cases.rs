@@ -3,11 +3,11 @@
 use super::{StableMessageId, StepTest, StepTestMove, StepTestMoveRecorder};
 use crate::cluster::protocol_host::GuestUnderTest;
 use crate::cluster::test_cluster_run::{GuestTestRun, empty_followers};
-use crate::raft::{Index, Options, RoleName, ServerId, Timer};
-use crate::sim::{Setup, SimOptions, within};
 use crate::stages_and_checks::CourseStage;
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{Rng, SeedableRng};
+use wavetank_raft::{Index, Options, RoleName, ServerId, Timer};
+use wavetank_sim::{Setup, SimOptions, within};
 
 /// Chooses random moves for a step test, and executes each at once.
 struct RandomMoveGenerator {

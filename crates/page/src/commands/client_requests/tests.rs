@@ -4,11 +4,11 @@ use crate::state::run_store::NoAutosave;
 use rand::rngs::Xoshiro256PlusPlus as Random;
 use rand::{RngExt, SeedableRng};
 use std::collections::BTreeSet;
-use wavetank_learn::console::ConsoleShell;
+use wavetank_console::ConsoleShell;
 use wavetank_raft::Payload;
 use wavetank_sim::kv::{KvCommand, KvOutput};
-use wavetank_sim::sim::{RequestOutcome, Setup};
-use wavetank_sim::timeline::StartState;
+use wavetank_sim::{RequestOutcome, Setup};
+use wavetank_timeline::StartState;
 
 /// `A` and `B` stand for two servers.
 const FAULTS: [&str; 14] = [
@@ -33,7 +33,7 @@ fn wait(run_store: &RunStore, ms: u64) {
 }
 
 fn execute(run_store: &RunStore, line: &str) {
-    execute_console_line(run_store, &mut ConsoleShell::default(), line, wavetank_learn::console::parse(line));
+    execute_console_line(run_store, &mut ConsoleShell::default(), line, wavetank_console::parse(line));
 }
 
 fn start(servers: u8, seed: u64) -> RunStore {

@@ -15,8 +15,8 @@ use crate::state::page_handle::{PageHandle, PerScreenStore};
 use crate::state::store::namespaced_storage::NamespacedStorage;
 use futures_util::future::join_all;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::lesson::{Lesson, parse};
-use wavetank_learn::learn::markdown::{Block, InlineSpan};
+use wavetank_lessons::markdown::{Block, InlineSpan};
+use wavetank_lessons::{Lesson, parse};
 
 /// How many times the words of a title or an everyday question count.
 const HEADING_WEIGHT: f64 = 2.0;

@@ -13,7 +13,7 @@ use crate::state::run_store::RunStore;
 use crate::state::setup::screen_route::{LessonLink, ScreenRoute};
 use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_explain::why_questions::{self, QuestionAtEvent, QuestionSearchMatch};
-use wavetank_sim::sim::sites::parse_site_letter;
+use wavetank_sim::sites::parse_site_letter;
 
 /// The most results shown.
 const SHOWN_MAX: usize = 14;

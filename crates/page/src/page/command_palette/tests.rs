@@ -9,9 +9,9 @@ use crate::screens::learn::state::course_index::CourseIndexEntry;
 use crate::state::run_store::{NoAutosave, RunStore};
 use std::fs;
 use std::rc::Rc;
-use wavetank_learn::learn::lesson::parse;
-use wavetank_sim::sim::Setup;
-use wavetank_sim::timeline::StartState;
+use wavetank_lessons::parse;
+use wavetank_sim::Setup;
+use wavetank_timeline::StartState;
 
 fn read(path: &str) -> String {
     fs::read_to_string(format!("../../static/lessons/{path}")).unwrap()

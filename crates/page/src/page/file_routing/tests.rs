@@ -3,8 +3,8 @@ use super::OpenedFileKind::{Code, History, Lesson, Log, Other, Run, Script, Subm
 use super::*;
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
-use wavetank_sim::sim::Setup;
-use wavetank_sim::timeline::{StartState, Timeline};
+use wavetank_sim::Setup;
+use wavetank_timeline::{StartState, Timeline};
 
 const CONTEXTS: [FileDropContext; 4] = [
     FileDropContext::Embedded,

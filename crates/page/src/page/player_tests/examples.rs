@@ -8,16 +8,16 @@ use crate::state::setup::screen_route::{EditorContent, ScreenRoute};
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
-use wavetank_explain::explain::CaptionText;
-use wavetank_learn::learn::examples::{self, FIRST};
-use wavetank_learn::learn::what_if::Transcript;
+use wavetank_examples::FIRST;
+use wavetank_explain::sentences::CaptionText;
 use wavetank_raft::Rules;
-use wavetank_sim::sim::notation;
-use wavetank_sim::timeline::Run;
+use wavetank_scripts::what_if::Transcript;
+use wavetank_sim::notation;
+use wavetank_timeline::Run;
 
 #[test]
 fn every_example_opens_and_each_of_its_steps_has_an_address() {
-    for (name, _) in examples::all() {
+    for (name, _) in wavetank_examples::all() {
         let tab = Tab::open(&format!("?show={name}"));
         assert_eq!(
             (tab.page.latest().screen.is_example(), tab.run().notices().current()),
@@ -166,7 +166,7 @@ fn walks_keep_the_learners_run_and_carry_no_rule_into_it() {
 #[test]
 fn the_headline_of_a_figures_part_is_its_first_sentence() {
     let mut count = 0;
-    for (name, _) in examples::all() {
+    for (name, _) in wavetank_examples::all() {
         let Some(view) = Tab::open(&format!("?show={name}")).run().walkthrough().filter(|it| it.has_author())
         else {
             continue;

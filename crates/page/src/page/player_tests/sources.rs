@@ -2,9 +2,9 @@
 
 use super::{Tab, read};
 use crate::runs::address_bar::{AddressedRun, open_run};
-use wavetank_learn::learn::what_if::Transcript;
-use wavetank_sim::sim::{Action, Setup};
-use wavetank_sim::timeline::{Caption, Recording, Run, RunDocument, SeekTarget};
+use wavetank_scripts::what_if::Transcript;
+use wavetank_sim::{Action, Setup};
+use wavetank_timeline::{Caption, Recording, Run, RunDocument, SeekTarget};
 
 const LECTURE: &str = "timeout S1\nx = 1\npartition S1 S2\nclient S1 x = 2\nclient S3 x = 3\nheal";
 const ROUNDS: &str = "# A lone leader\nelect S1\npartition S1\npropose S1 x = 1\ndrop all\ncrash S2\nreplicate S1 to S2\nelect S3";

@@ -5,7 +5,7 @@ use crate::commands::try_dispatch_raw;
 use crate::panels::experiment_plot::PlottedResults;
 use crate::panels::experiment_plot::results_store::{ExperimentResultsStore, PlotView};
 use crate::state::setup::screen_route::ScreenRoute;
-use wavetank_explore::measure::{Experiment, ExperimentResults, SweepCoverage, SweepResults};
+use wavetank_experiments::{Experiment, ExperimentResults, SweepCoverage, SweepResults};
 
 /// S3 starts an election in term 2, which S1 leads. Only S2 receives its request.
 fn challenge(state: &str) -> Tab {

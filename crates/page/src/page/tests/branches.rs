@@ -10,8 +10,8 @@ use crate::panels::drawer::compare_branches::draw_comparison;
 use crate::panels::drawer::compare_branches::source::BranchComparisonTask;
 use crate::state::drawer::DrawerTab;
 use serde_json::json;
-use wavetank_sim::sim::Action;
-use wavetank_sim::timeline::{BranchId, SeekTarget};
+use wavetank_sim::Action;
+use wavetank_timeline::{BranchId, SeekTarget};
 
 fn played() -> Tab {
     paused_at("?seed=7", 1000)

@@ -6,7 +6,7 @@ use super::harness::steps::{
 use super::harness::tab::Tab;
 use crate::state::run_store::SelectedItem;
 use serde_json::json;
-use wavetank_sim::timeline::{JumpEventKind, SeekTarget};
+use wavetank_timeline::{JumpEventKind, SeekTarget};
 
 fn caption(tab: &Tab) -> String {
     tab.render().text(".caption-text")

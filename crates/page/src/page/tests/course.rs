@@ -9,7 +9,7 @@ use crate::screens::learn::playing::step_navigation;
 use crate::screens::learn::state::course_index::{self, CourseIndexEntry, FINAL_QUIZ, Track};
 use crate::screens::learn::state::lesson_progress_store;
 use crate::state::run_store::NoticeKind;
-use wavetank_learn::learn::game::GameProgress;
+use wavetank_game::GameProgress;
 
 /// A question whose first answer is wrong.
 struct Miss {

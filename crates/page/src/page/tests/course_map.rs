@@ -1,7 +1,7 @@
 //! The course's map, reviews, the final score and earlier lessons.
 
 use super::harness::learner::Learner;
-use wavetank_learn::learn::progress::RecordedAnswer;
+use wavetank_lessons::progress::RecordedAnswer;
 
 #[test]
 fn a_beginners_map_starts_with_the_path_and_numbers_thirteen_lessons() {
@@ -117,7 +117,7 @@ fn work_on_an_archived_version_opens_in_it_until_the_learner_works_in_todays() {
 
 #[test]
 fn a_review_in_one_version_says_nothing_of_another() {
-    let today = wavetank_learn::learn::released_lessons::list_versions("figure-8").last().unwrap();
+    let today = wavetank_lessons::released_lessons::list_versions("figure-8").last().unwrap();
     let progress =
         r#"{"lessons":[{"lesson":"figure-8@1ea29002","done":true,"answers":[[3,{"chosen":0,"right":1}]]}]}"#;
     let learner = Learner::with_progress("?lesson=review:figure-8&step=4", progress);

@@ -8,8 +8,8 @@ use crate::state::run_store::SelectedItem;
 use serde_json::json;
 use wavetank_explain::why_questions::about_server;
 use wavetank_raft::Index;
-use wavetank_sim::sim::{ClientId, EventId, PacketName};
-use wavetank_sim::timeline::SeekTarget;
+use wavetank_sim::{ClientId, EventId, PacketName};
+use wavetank_timeline::SeekTarget;
 
 /// A run in which S1 leads and has committed its no-op.
 fn led_by_s1(options: &str) -> Tab {

@@ -8,7 +8,7 @@ use crate::runs::examples::{self, Opening};
 use crate::state::drawer::DrawerTab;
 use serde_json::json;
 use wavetank_raft::Rule;
-use wavetank_sim::sim::ScheduledFaultKind;
+use wavetank_sim::ScheduledFaultKind;
 
 #[test]
 fn the_keys_of_earlier_releases_lead_to_their_new_places() {

@@ -4,7 +4,7 @@ use super::harness::steps::{paused_at, render_part, server};
 use super::harness::tab::Tab;
 use crate::panels::event_feed::source::{EventFeedCache, EventFeedLineKind};
 use crate::panels::event_feed::{self, ChosenEventFilter};
-use wavetank_explain::explain::{EventCategory, EventFilter};
+use wavetank_explain::sentences::{EventCategory, EventFilter};
 
 fn filter(tab: &Tab, filter: EventFilter) {
     tab.run().panel_store::<ChosenEventFilter>().update(|chosen| chosen.0 = Some(filter));

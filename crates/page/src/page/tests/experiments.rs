@@ -10,7 +10,7 @@ use crate::screens::measure::opened_trial::open_trial;
 use crate::state::setup::screen_route::ScreenRoute;
 use crate::state::store::StoreRef;
 use serde_json::json;
-use wavetank_explore::measure::{Experiment, PlotPoint, ResultFocus, SweepCoverage};
+use wavetank_experiments::{Experiment, PlotPoint, ResultFocus, SweepCoverage};
 
 /// A write takes four times the latency.
 const EXACT: &str = "?measure=commit&fsync=0&trials=20&vary=latency=5&slider=latency={1..50}&at=10";

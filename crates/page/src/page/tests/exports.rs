@@ -15,9 +15,9 @@ use crate::panels::event_feed::ChosenEventFilter;
 use crate::state::setup::url_query;
 use serde_json::json;
 use std::cell::RefCell;
-use wavetank_explain::explain::{EventCategory, EventFilter};
-use wavetank_formats::export::ExportFormat;
-use wavetank_sim::timeline::Recording;
+use wavetank_explain::sentences::{EventCategory, EventFilter};
+use wavetank_interop::export::ExportFormat;
+use wavetank_timeline::Recording;
 use yew::html;
 
 const WORDS: ExportFormat = ExportFormat::Words(EventFilter::ALL);

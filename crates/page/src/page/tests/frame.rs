@@ -9,7 +9,7 @@ use crate::panels::share::{ShareStartPoint, make_link};
 use crate::state::setup::screen_route::ScreenRoute;
 use crate::widgets::share_link_field::ShareLinkStatus;
 use std::rc::Rc;
-use wavetank_learn::learn::examples::{self, FIRST, RETOLD};
+use wavetank_examples::{FIRST, RETOLD};
 
 fn open_script(text: &str) -> Tab {
     Tab::open(&format!("#script={}", crate::state::setup::url_query::encode(text)))
@@ -45,7 +45,7 @@ fn a_first_example_has_one_name_the_ring_and_no_sidebar_and_its_ending_leads_on(
 
 #[test]
 fn the_lesson_that_an_example_offers_exists() {
-    for lesson in examples::all().filter_map(|(name, _)| examples::find_lesson(name)) {
+    for lesson in wavetank_examples::all().filter_map(|(name, _)| wavetank_examples::find_lesson(name)) {
         assert!(std::path::Path::new(&format!("../../static/lessons/en/{lesson}.md")).exists(), "{lesson}");
     }
 }

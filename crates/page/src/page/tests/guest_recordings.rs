@@ -7,8 +7,8 @@ use crate::picture::geometry::PixelSize;
 use crate::state::page_state::PageStateChange;
 use crate::state::run_store::SelectedItem;
 use wavetank_raft::ServerId;
-use wavetank_sim::sim::Action;
-use wavetank_sim::timeline::RunDocument;
+use wavetank_sim::Action;
+use wavetank_timeline::RunDocument;
 
 fn open(file: &str) -> Tab {
     let tab = Tab::with_tools("?seed=1");

@@ -7,7 +7,7 @@ use crate::export::handout::Handout;
 use crate::panels::console;
 use crate::panels::details::set_latency;
 use crate::state::run_store::SelectedItem;
-use wavetank_sim::sim::Action;
+use wavetank_sim::Action;
 use yew::html;
 
 fn render_handout(tab: &Tab) -> Rendered {

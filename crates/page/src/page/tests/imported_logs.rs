@@ -16,7 +16,7 @@ use crate::screens::import::space_time_diagram::ImportedDiagram;
 use crate::screens::import::term_history::ImportedTermHistory;
 use serde_json::json;
 use std::rc::Rc;
-use wavetank_formats::import::{ClusterLogView, StreamingLogImporter};
+use wavetank_interop::import::{ClusterLogView, StreamingLogImporter};
 use yew::prelude::*;
 
 const REPLACED: [&str; 3] = ["ovsdb/replaced/a.db", "ovsdb/replaced/b.db", "ovsdb/replaced/c.db"];

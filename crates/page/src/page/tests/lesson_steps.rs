@@ -6,7 +6,7 @@ use crate::panels::share::source::shareable_run;
 use crate::screens::learn::course::course_path;
 use crate::screens::learn::playing::scripted_run_playback;
 use crate::screens::learn::playing::step_navigation::move_as_presenter;
-use wavetank_learn::learn::progress::RecordedAnswer;
+use wavetank_lessons::progress::RecordedAnswer;
 
 fn read_ticks(learner: &Learner) -> Vec<String> {
     learner.render().attributes(".lesson [data-reached]", "data-reached")

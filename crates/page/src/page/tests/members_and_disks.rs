@@ -7,7 +7,7 @@ use crate::commands;
 use crate::state::drawer::DrawerTab;
 use crate::state::page_state::PageStateChange;
 use serde_json::{Value, json};
-use wavetank_sim::sim::sites::SiteLayout;
+use wavetank_sim::sites::SiteLayout;
 
 /// S2 leads, and has committed its no-op.
 fn open_led(options: &str) -> Tab {

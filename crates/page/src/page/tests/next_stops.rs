@@ -2,7 +2,7 @@
 
 use super::harness::tab::Tab;
 use crate::state::run_store::RunStore;
-use wavetank_sim::timeline::SeekTarget;
+use wavetank_timeline::SeekTarget;
 
 /// Presses *Next* until this time, and returns the numbers of events after the presses that found news.
 fn press_until(run: &RunStore, until_us: u64) -> Vec<u64> {

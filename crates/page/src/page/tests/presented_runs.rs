@@ -6,8 +6,8 @@ use crate::runs::saved_runs::indexed_db::RunStorageError;
 use crate::state::run_store::NoticeKind;
 use crate::state::store::namespaced_storage::MemoryStorage;
 use std::rc::Rc;
-use wavetank_learn::learn::what_if::Transcript;
-use wavetank_sim::timeline::RunDocument;
+use wavetank_scripts::what_if::Transcript;
+use wavetank_timeline::RunDocument;
 
 #[test]
 fn figure_8_is_told_in_five_parts_of_which_the_last_two_are_futures_of_one_state() {

@@ -17,11 +17,11 @@ use crate::panels::event_feed::source::EventFeedCache;
 use crate::state::run_store::SelectedItem;
 use serde_json::{Value, json};
 use std::fs;
-use wavetank_explain::explain::EventFilter;
+use wavetank_explain::sentences::EventFilter;
 use wavetank_explain::why_questions::about_message;
 use wavetank_raft::Index;
-use wavetank_sim::sim::ClientId;
-use wavetank_sim::timeline::{Recording, SeekTarget};
+use wavetank_sim::ClientId;
+use wavetank_timeline::{Recording, SeekTarget};
 use yew::html;
 
 /// Opens the end of a recorded state.

@@ -2,7 +2,7 @@
 
 use super::harness::tab::Tab;
 use crate::state::setup::screen_route::ScreenRoute;
-use wavetank_sim::sim::{Action, Seed, Setup};
+use wavetank_sim::{Action, Seed, Setup};
 
 #[test]
 fn a_new_seed_keeps_the_setup_and_the_start_of_an_example() {

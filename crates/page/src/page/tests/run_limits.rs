@@ -2,8 +2,8 @@
 
 use super::harness::steps::{act, assert_notice, paused_at, seek};
 use serde_json::json;
-use wavetank_sim::sim::Action;
-use wavetank_sim::timeline::{RunTimestamp, SeekTarget, TimedAction};
+use wavetank_sim::Action;
+use wavetank_timeline::{RunTimestamp, SeekTarget, TimedAction};
 
 #[test]
 fn a_run_says_that_it_has_reached_its_maximum_length() {

@@ -14,9 +14,9 @@ use crate::state::page_handle::{BrowserServices, PageHandle};
 use crate::state::store::namespaced_storage::{MemoryStorage, NamespacedStorage};
 use serde_json::{Value, json};
 use std::rc::Rc;
-use wavetank_learn::learn::what_if::start;
-use wavetank_sim::timeline::RunDocument;
-use wavetank_sim::timeline::saved_run_list::SavedRunMetadata;
+use wavetank_scripts::what_if::start;
+use wavetank_timeline::RunDocument;
+use wavetank_timeline::saved_run_list::SavedRunMetadata;
 use yew::prelude::*;
 
 /// Opens a page that saves its run, which a `Tab` does not.

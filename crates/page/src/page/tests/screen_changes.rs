@@ -8,7 +8,7 @@ use crate::screens::learn::playing::step_navigation;
 use crate::screens::learn::work::student_profiles;
 use crate::state::setup::screen_route::ScreenRoute;
 use serde_json::{Value, json};
-use wavetank_learn::learn::stored_progress::StoredProgress;
+use wavetank_lessons::stored_progress::StoredProgress;
 
 fn open_lesson(tab: &Tab, name: &str) {
     tab.page().show(ScreenRoute::Course);

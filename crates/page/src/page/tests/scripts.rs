@@ -7,8 +7,8 @@ use crate::state::run_store::{RoundDraft, RoundKind};
 use crate::state::setup::url_query;
 use serde_json::json;
 use wavetank_raft::Index;
-use wavetank_sim::timeline::Caption;
-use wavetank_sim::timeline::RunDocument;
+use wavetank_timeline::Caption;
+use wavetank_timeline::RunDocument;
 
 const STORY: &str =
     "# One copy\nelect S1\npropose S1 x = 1\nreplicate S1 to S2\ncrash S1\nelect S3 by S2 S4\n";

@@ -11,7 +11,7 @@ use crate::jobs::job_update::JobUpdate;
 use crate::panels::fuzz_panel;
 use crate::panels::search_panel::{self, StateSearchForm};
 use crate::state::drawer::DrawerTab;
-use wavetank_explore::FuzzFeatureSet;
+use wavetank_fuzz::FuzzFeatureSet;
 
 /// The form with a goal, and with limits for new terms, new entries, restarts, messages in flight and moves.
 fn form(goal: &str, limits: &[u32]) -> StateSearchForm {

@@ -9,8 +9,8 @@ use crate::runs::saved_runs::run_list_operations::parse_runs;
 use crate::widgets::share_link_field::{ShareLinkField, ShareLinkStatus};
 use serde_json::json;
 use std::rc::Rc;
-use wavetank_formats::import;
-use wavetank_sim::timeline::{RunDocument, SeekTarget, TEXT_MAX};
+use wavetank_interop::import;
+use wavetank_timeline::{RunDocument, SeekTarget, TEXT_MAX};
 use yew::html;
 
 fn open_busy() -> Tab {

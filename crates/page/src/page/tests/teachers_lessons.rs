@@ -13,7 +13,7 @@ use crate::screens::learn::state::lesson_progress_store;
 use crate::screens::learn::state::open_lesson_state::OpenLessonState;
 use crate::screens::learn::work::hand_in::hand_in_as;
 use std::cell::RefCell;
-use wavetank_sim::timeline::link::link_of_lesson;
+use wavetank_timeline::link::link_of_lesson;
 use yew::Callback;
 
 const LESSON: &str = r#"# My vote

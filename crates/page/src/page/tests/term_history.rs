@@ -7,9 +7,9 @@ use crate::picture::term_history::{descriptions, source};
 use crate::state::drawer::DrawerTab;
 use serde_json::json;
 use wavetank_explain::layout::term_history::{TermHistoryAxisUnit, VisibleAxisRange};
-use wavetank_explore::FuzzFeatureSet;
+use wavetank_fuzz::FuzzFeatureSet;
 use wavetank_raft::Rule;
-use wavetank_sim::timeline::{JumpEventKind, SeekTarget};
+use wavetank_timeline::{JumpEventKind, SeekTarget};
 
 const WIDTH: u16 = 900;
 

@@ -9,9 +9,9 @@ use crate::panels::violation::replay_with_rules_on;
 use crate::runs::examples::{self, Opening};
 use crate::state::page_state::{DialogKind, PageStateChange};
 use serde_json::json;
+use wavetank_check::Property;
 use wavetank_raft::{Rule, Rules};
-use wavetank_sim::check::Property;
-use wavetank_sim::timeline::Recording;
+use wavetank_timeline::Recording;
 
 const ALERT: &str = ".broken-panel[role=alert]";
 

@@ -5,7 +5,7 @@ use super::harness::tab::Tab;
 use crate::commands;
 use crate::state::run_store::SelectedItem;
 use serde_json::{Value, json};
-use wavetank_sim::timeline::Recording;
+use wavetank_timeline::Recording;
 
 fn load(tab: &Tab, text: &str) -> Result<(), String> {
     Recording::from_json(text).and_then(|recording| tab.run().load(&recording)).map_err(|why| why.to_string())

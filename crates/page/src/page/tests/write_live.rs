@@ -6,8 +6,8 @@ use crate::screens::write_server::{LiveScene, shown_step};
 use crate::state::run_store::{RunStore, SelectedItem};
 use wavetank_guest::{CourseStage, StepLines};
 use wavetank_raft::ServerId;
-use wavetank_sim::sim::Action;
-use wavetank_sim::timeline::SeekTarget;
+use wavetank_sim::Action;
+use wavetank_timeline::SeekTarget;
 
 const COMMAND_HANDLER: &str = "def on_command(self, command: str) -> None:\n";
 

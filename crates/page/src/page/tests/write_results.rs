@@ -9,7 +9,7 @@ use crate::screens::write_server::{LearnerCodeTestOutcome, open_stage_lesson};
 use crate::state::setup::screen_route::ScreenRoute;
 use std::collections::BTreeSet;
 use std::rc::Rc;
-use wavetank_explain::explain::CaptionText;
+use wavetank_explain::sentences::CaptionText;
 use wavetank_guest::page_jobs::{PageFailureReport, PagePassReport, SandboxTestResult};
 use wavetank_guest::{CourseStage, LANGUAGES};
 

@@ -2,9 +2,9 @@
 
 use crate::state::run_store::RunStore;
 use wavetank_base::i18n::say;
-use wavetank_explain::explain::CaptionText;
+use wavetank_explain::sentences::CaptionText;
 use wavetank_explain::why_questions::{QuestionAtEvent, RunHeadline};
-use wavetank_sim::timeline::StartState;
+use wavetank_timeline::StartState;
 
 /// Returns the caption for a run without significant events.
 pub fn initial_caption(run_store: &RunStore) -> CaptionText {

@@ -1,7 +1,7 @@
 //! Reads the console's replies and completions from the run.
 
 use crate::state::run_store::RunStore;
-use wavetank_learn::console::{ConsoleOutput, ConsoleShell, complete};
+use wavetank_console::{ConsoleOutput, ConsoleShell, complete};
 
 /// Attaches a shell to the run, skipping the replies that the user's clients have already received.
 pub fn attach(run_store: &RunStore, shell: &mut ConsoleShell) {

@@ -6,7 +6,7 @@ use crate::state::hooks::{use_run_store, use_view_of};
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::say;
 use wavetank_explain::why_questions::about_client;
-use wavetank_sim::sim::ClientId;
+use wavetank_sim::ClientId;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]

@@ -13,7 +13,7 @@ use crate::widgets::button::button;
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::{LocalizedTextArgument, say};
 use wavetank_explain::why_questions::about_message;
-use wavetank_sim::sim::{EventId, PacketName};
+use wavetank_sim::{EventId, PacketName};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]

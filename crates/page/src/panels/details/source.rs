@@ -6,16 +6,16 @@ use crate::state::run_store::RunStore;
 use std::collections::VecDeque;
 use std::sync::Arc;
 use wavetank_base::i18n::{LocalizedTextArgument, say};
-use wavetank_explain::explain::{EventDescriptionContext, sentence};
+use wavetank_explain::sentences::{EventDescriptionContext, sentence};
 use wavetank_explain::why_questions::{
     LogEntryRef, QuestionAnswer, QuestionAtEvent, RunQuestion, arrival, entry_history, reply_to,
     request_events,
 };
 use wavetank_raft::{Index, Payload, ServerId, ServerSet, Term};
-use wavetank_sim::sim::{
+use wavetank_sim::{
     ClientId, Endpoint, Event, EventId, NetworkLinkOptions, PacketContent, PacketName, Server, ServerSummary,
 };
-use wavetank_sim::timeline::{BranchId, Run};
+use wavetank_timeline::{BranchId, Run};
 
 /// How many earlier events may contribute to an event's sentence.
 const CONTEXT_EVENTS: u64 = 500;
@@ -115,7 +115,7 @@ pub fn client_lines(run_store: &RunStore, id: ClientId) -> Option<Vec<LabelledVa
 
 pub fn client_lines_in(run: &Run, id: ClientId) -> Option<Vec<LabelledValue>> {
     // A local client enters the world with its first request.
-    let unused = id.local_server().map(|host| wavetank_sim::sim::Client::new(id, host));
+    let unused = id.local_server().map(|host| wavetank_sim::Client::new(id, host));
     let client = run.world().client(id).or(unused.as_ref())?;
     let mut lines: Vec<LabelledValue> = vec![
         line(say!("panel-line-believed"), client.target),

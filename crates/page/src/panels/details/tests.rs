@@ -7,8 +7,8 @@ use crate::picture::inside::source::read_inside;
 use crate::state::setup::url_query;
 use wavetank_js::args;
 use wavetank_raft::ServerId;
-use wavetank_sim::sim::ClientId;
-use wavetank_sim::timeline::Run;
+use wavetank_sim::ClientId;
+use wavetank_timeline::Run;
 
 const READ: &str = r#"{"submit":{"op":{"get":{"key":"x"}},"mode":"readIndex"}}"#;
 const READ_AT_S2: &str = r#"{"submit":{"op":{"get":{"key":"x"}},"mode":"follower","to":"S2"}}"#;

@@ -12,7 +12,7 @@ use crate::widgets::localized_html::IntoHtml;
 use source::BranchRowView;
 use wavetank_base::i18n::{LocalizedTextArgument, say};
 use wavetank_explain::layout::term_history::{TermHistoryAxisUnit, VisibleAxisRange};
-use wavetank_sim::timeline::{BranchId, NAME_MAX};
+use wavetank_timeline::{BranchId, NAME_MAX};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

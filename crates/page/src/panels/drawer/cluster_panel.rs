@@ -21,8 +21,8 @@ use crate::widgets::setting_rows::{folded_group, setting_row};
 use new_run_settings::{ShownSetup, draw_new_run_offer, draw_seed_row, draw_servers_row};
 use site_settings::SiteSettings;
 use wavetank_base::i18n::say;
-use wavetank_sim::sim::SimOptions;
-use wavetank_sim::sim::options::presets::{PRESETS, preset};
+use wavetank_sim::SimOptions;
+use wavetank_sim::options::presets::{PRESETS, preset};
 use yew::prelude::*;
 
 /// The names of the tab's folded groups, in display order.

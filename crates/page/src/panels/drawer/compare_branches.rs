@@ -11,12 +11,12 @@ use crate::widgets::localized_html::IntoHtml;
 use gloo_timers::callback::Timeout;
 use source::{BranchComparisonTask, BranchComparisonView, BranchDivergenceView};
 use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, say};
-use wavetank_explain::explain::difference;
 use wavetank_explain::layout::term_history::{TermHistoryLayout, TermHistorySegment};
+use wavetank_explain::sentences::difference;
 use wavetank_raft::RoleName;
-use wavetank_sim::timeline::compare::{COMPARED_MAX, PerComparedRun};
-use wavetank_sim::timeline::term_history::{ServerProcessStatus, ServerStatusRoleTerm};
-use wavetank_sim::timeline::{BranchId, SeekTarget};
+use wavetank_timeline::compare::{COMPARED_MAX, PerComparedRun};
+use wavetank_timeline::term_history::{ServerProcessStatus, ServerStatusRoleTerm};
+use wavetank_timeline::{BranchId, SeekTarget};
 use yew::prelude::*;
 
 /// How many events are compared at a time, so that the page stays responsive.

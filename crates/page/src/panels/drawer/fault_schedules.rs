@@ -8,8 +8,8 @@ use crate::state::run_store::{NoticeKind, RunStore};
 use crate::widgets::fields::{on_submit, select_field, value_of};
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::say;
-use wavetank_sim::sim::options::number_parsing_and_formatting::ms;
-use wavetank_sim::sim::{Action, LinkPreset, ScheduledFaultKind};
+use wavetank_sim::options::number_parsing_and_formatting::ms;
+use wavetank_sim::{Action, LinkPreset, ScheduledFaultKind};
 use yew::prelude::*;
 
 /// The faults to choose from.

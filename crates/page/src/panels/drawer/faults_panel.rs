@@ -14,7 +14,7 @@ use crate::widgets::html_builders::element;
 use crate::widgets::localized_html::IntoHtml;
 use crate::widgets::setting_rows::{folded_group, setting_row, switch};
 use wavetank_base::i18n::say;
-use wavetank_sim::sim::Action;
+use wavetank_sim::Action;
 use yew::prelude::*;
 
 /// The names of the tab's folded groups, in display order.

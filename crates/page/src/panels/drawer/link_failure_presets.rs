@@ -5,7 +5,7 @@ use crate::commands::ActionButton;
 use crate::widgets::fields::select_field;
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::say;
-use wavetank_sim::sim::{Action, LinkPreset};
+use wavetank_sim::{Action, LinkPreset};
 use yew::prelude::*;
 
 /// Lists the patterns, describes the chosen one, and applies it.

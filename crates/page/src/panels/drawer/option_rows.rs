@@ -9,8 +9,8 @@ use crate::widgets::setting_rows::{setting_row, switch};
 use crate::widgets::slider::Slider;
 use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use wavetank_raft::TimerRange;
-use wavetank_sim::sim::SimOptions;
-use wavetank_sim::sim::options::{GROUPS, OptionFieldAccessor, OptionSpec, short};
+use wavetank_sim::SimOptions;
+use wavetank_sim::options::{GROUPS, OptionFieldAccessor, OptionSpec, short};
 use yew::prelude::*;
 
 /// The stops of a timeout's slider, in microseconds.

@@ -4,11 +4,11 @@ use crate::browser::fetch;
 use serde::Deserialize;
 use std::rc::Rc;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::learn::broken_rules::costs_only_availability;
+use wavetank_check::Property;
+use wavetank_examples::broken_rules::costs_only_availability;
 use wavetank_raft::Rule;
-use wavetank_sim::check::Property;
-use wavetank_sim::sim::Digest;
-use wavetank_sim::timeline::Recording;
+use wavetank_sim::Digest;
+use wavetank_timeline::Recording;
 
 /// The folder of the recordings, beside the page.
 const FOLDER: &str = "broken";

@@ -13,8 +13,9 @@ use js_sys::{Date, Object, Reflect};
 use std::rc::Rc;
 use wasm_bindgen::closure::Closure;
 use wavetank_base::i18n::{self, LocalizedTextArgument, say};
-use wavetank_sim::timeline::saved_run_list::{BYTES_MAX, UNNAMED_MAX, UNTOUCHED_MAX};
-use wavetank_sim::timeline::{NAME_MAX, saved_run_list::SavedRunMetadata};
+use wavetank_timeline::NAME_MAX;
+use wavetank_timeline::saved_run_list::SavedRunMetadata;
+use wavetank_timeline::saved_run_list::{BYTES_MAX, UNNAMED_MAX, UNTOUCHED_MAX};
 use yew::prelude::*;
 
 type LoadedRunList = Option<Result<Rc<Vec<SavedRunListEntry>>, RunStorageError>>;

@@ -9,11 +9,11 @@ use crate::widgets::button::button;
 use crate::widgets::fields::{on_submit, select_field, value_of};
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::say;
-use wavetank_explain::explain;
+use wavetank_explain::sentences;
 use wavetank_raft::ReadMode;
-use wavetank_sim::sim::options::NamedVariants;
-use wavetank_sim::sim::options::number_parsing_and_formatting::{ms, ms_text, percent, percent_text, whole};
-use wavetank_sim::sim::{Action, BACKGROUND_MAX, Workload};
+use wavetank_sim::options::NamedVariants;
+use wavetank_sim::options::number_parsing_and_formatting::{ms, ms_text, percent, percent_text, whole};
+use wavetank_sim::{Action, BACKGROUND_MAX, Workload};
 use yew::prelude::*;
 
 /// The names of the form's text fields.
@@ -90,7 +90,7 @@ pub fn WorkloadForm() -> Html {
             </form>
             <ul class="schedules" aria-live="polite">
                 if let Some(workload) = &*now {
-                    <li><span>{ explain::describe_workload(workload) }{ say!("full-stop") }</span>
+                    <li><span>{ sentences::describe_workload(workload) }{ say!("full-stop") }</span>
                         { button("workload-stop", say!("panel-stop-it"), "small", stop) }</li>
                 }
             </ul>

@@ -5,13 +5,13 @@ use crate::state::run_store::RunStore;
 use std::collections::VecDeque;
 use std::rc::Rc;
 use wavetank_base::i18n::LocalizedText;
-use wavetank_explain::explain::{
+use wavetank_explain::sentences::{
     EventDescriptionContext, EventFilter, EventSentence, election_of, fold_elections, sentence,
 };
 use wavetank_explain::story::{Narrator, Round};
 use wavetank_raft::{MessageBody, Term};
-use wavetank_sim::sim::{Event, EventId, EventKind, PacketContent};
-use wavetank_sim::timeline::Run;
+use wavetank_sim::{Event, EventId, EventKind, PacketContent};
+use wavetank_timeline::Run;
 
 /// The maximum number of rows in the feed.
 pub const ROWS_MAX: usize = 200;

@@ -1,4 +1,4 @@
-//! Shows the SVG that `wavetank_explore::measure` draws of a plot, marks the selected point, and handles pointer and
+//! Shows the SVG that `wavetank_experiments` draws of a plot, marks the selected point, and handles pointer and
 //! keyboard input.
 
 use super::plot_layout::PlotLayout;
@@ -7,7 +7,7 @@ use crate::browser::hooks::{clone, use_element};
 use crate::browser::resize_observer::ResizeListener;
 use std::rc::Rc;
 use wavetank_base::i18n::say;
-use wavetank_explore::measure::PlotPoint;
+use wavetank_experiments::PlotPoint;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 use super::results_store::{PlotView, PlottedResults};
 use std::sync::Arc;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_explore::measure::{
+use wavetank_experiments::{
     CumulativePlot, ExperimentResults, PlotPoint, ResultFocus, SweepPlot, TrialDistribution, TrialRun,
 };
 

@@ -1,7 +1,7 @@
 //! The selected point of a plot, and how keys move it.
 
 use super::plot_layout::PlotLayout;
-use wavetank_explore::measure::{CumulativePlot, PercentileStatistic, PlotPoint, SweepPlot, TrialMetric};
+use wavetank_experiments::{CumulativePlot, PercentileStatistic, PlotPoint, SweepPlot, TrialMetric};
 
 /// The point that is selected until the user picks one: the worst trial at the slider's position.
 pub fn select_worst(plot: &PlotLayout) -> Option<PlotPoint> {

@@ -3,7 +3,7 @@
 use crate::state::page_handle::PerScreenStore;
 use crate::state::store::namespaced_storage::NamespacedStorage;
 use std::sync::Arc;
-use wavetank_explore::measure::{Experiment, ExperimentResults, SweepCoverage, SweepResults};
+use wavetank_experiments::{Experiment, ExperimentResults, SweepCoverage, SweepResults};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PlotView {

@@ -5,7 +5,7 @@ use crate::widgets::fields::value_of;
 use crate::widgets::localized_html::IntoHtml;
 use gloo_timers::callback::Timeout;
 use std::sync::Arc;
-use wavetank_explore::measure::ExperimentResults;
+use wavetank_experiments::ExperimentResults;
 use yew::prelude::*;
 
 /// A slider with a wider range moves in steps of ten, if its bounds and value allow that.

@@ -4,7 +4,7 @@ use super::plot_layout::PlotLayout;
 use crate::browser::hooks::clone;
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::{LocalizedTextArgument, say};
-use wavetank_explore::measure::{ExperimentResults, PercentileStatistic, PlotPoint, SettingTrialResults};
+use wavetank_experiments::{ExperimentResults, PercentileStatistic, PlotPoint, SettingTrialResults};
 use yew::prelude::*;
 
 const COLUMNS: [(&str, PercentileStatistic); 3] = [

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 use std::sync::Arc;
-use wavetank_explore::measure::{ExperimentResults, SweepResults, TrialBatch, TrialOutcome, TrialSetting};
+use wavetank_experiments::{ExperimentResults, SweepResults, TrialBatch, TrialOutcome, TrialSetting};
 
 /// A worker has a second batch waiting, so that it stays busy while the page draws.
 const BATCHES_PER_WORKER: usize = 2;
@@ -117,7 +117,7 @@ impl TrialSchedule {
 mod tests {
     use super::*;
     use std::iter::from_fn;
-    use wavetank_explore::measure::{Experiment, SweepCoverage};
+    use wavetank_experiments::{Experiment, SweepCoverage};
 
     const TEXT: &str = "failover\nvary=timeout=50\nslider=timeout={100..200}\nat=120\ntrials=30";
 

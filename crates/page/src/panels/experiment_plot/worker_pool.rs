@@ -13,7 +13,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use wavetank_base::i18n::say;
-use wavetank_explore::measure::{Experiment, SweepCoverage};
+use wavetank_experiments::{Experiment, SweepCoverage};
 use yew::prelude::*;
 
 /// The longest time that answers wait to be drawn. Each drawing sorts all trials, on a core that a worker could use.

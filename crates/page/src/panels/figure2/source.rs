@@ -2,11 +2,11 @@
 
 use crate::state::run_store::RunStore;
 use std::collections::VecDeque;
-use wavetank_explain::explain::decided_by;
-use wavetank_learn::learn::figure2::part_of;
+use wavetank_explain::sentences::decided_by;
+use wavetank_lessons::figure2::part_of;
 use wavetank_raft::Rule;
-use wavetank_sim::sim::{Event, EventId};
-use wavetank_sim::timeline::Run;
+use wavetank_sim::{Event, EventId};
+use wavetank_timeline::Run;
 
 /// The number of recent decisions shown for each rule.
 const RECENT_DECISIONS: usize = 3;

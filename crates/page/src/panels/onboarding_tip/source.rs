@@ -1,10 +1,10 @@
 //! Reads from the run what the visitor has tried, and what can be tried now.
 
 use crate::state::run_store::RunStore;
-use wavetank_explain::explain::reached;
+use wavetank_explain::sentences::reached;
 use wavetank_explain::story::{Advice, advise};
 use wavetank_raft::quorum::is_quorum;
-use wavetank_sim::sim::{Action, Server, World};
+use wavetank_sim::{Action, Server, World};
 
 /// Returns the action that follows from what the story has left open.
 pub fn advice(run_store: &RunStore) -> Option<Advice> {

@@ -2,9 +2,9 @@
 
 use crate::state::run_store::RunStore;
 use wavetank_base::i18n::{LocalizedTextArgument, say};
-use wavetank_explain::explain::{EventDescriptionContext, sentence};
-use wavetank_sim::check::{Property, Violation};
-use wavetank_sim::sim::EventId;
+use wavetank_check::{Property, Violation};
+use wavetank_explain::sentences::{EventDescriptionContext, sentence};
+use wavetank_sim::EventId;
 
 /// The properties that are violated.
 pub fn violated_properties(run_store: &RunStore) -> Vec<Property> {

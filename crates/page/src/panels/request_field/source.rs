@@ -5,8 +5,8 @@ use crate::picture::geometry::order_from_left;
 use crate::state::run_store::{RunStore, sides};
 use wavetank_base::i18n::say;
 use wavetank_raft::ServerId;
+use wavetank_sim::World;
 use wavetank_sim::kv::Op;
-use wavetank_sim::sim::World;
 
 #[derive(PartialEq)]
 pub struct RequestFieldView {

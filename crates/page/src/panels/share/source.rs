@@ -4,8 +4,8 @@ use crate::runs::{address_bar, examples};
 use crate::state::page_handle::PageHandle;
 use crate::state::page_state::RunView;
 use crate::state::setup::screen_route::{LessonLink, ScreenRoute};
-use wavetank_learn::learn::custom_lesson_ids::OWN;
-use wavetank_sim::timeline::RunDocument;
+use wavetank_lessons::custom_lesson_ids::OWN;
+use wavetank_timeline::RunDocument;
 
 /// The point of the run at which a shared link opens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -12,7 +12,7 @@ use crate::widgets::html_builders::{element, join, list, print_only, table, wrap
 use crate::widgets::retry::draw_retry;
 use crate::widgets::share_link_field::{ShareLinkField, ShareLinkStatus};
 use wavetank_base::i18n::say;
-use wavetank_sim::sim::notation::{ClusterStatePattern, ServerPattern};
+use wavetank_sim::notation::{ClusterStatePattern, ServerPattern};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]

@@ -4,7 +4,7 @@ use crate::labels::clause_to_sentence;
 use crate::widgets::button::button;
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::say;
-use wavetank_sim::sim::notation::StateRefusal;
+use wavetank_sim::notation::StateRefusal;
 use yew::prelude::*;
 
 /// `edit` gets the rows, if the user wants them in place of the text.

@@ -1,7 +1,7 @@
 //! Reads the run's states in shorthand.
 
 use crate::state::run_store::RunStore;
-use wavetank_sim::timeline::Run;
+use wavetank_timeline::Run;
 
 /// The state in which the run began, unless its servers began empty.
 pub fn starting_state(run_store: &RunStore) -> Option<String> {

@@ -5,7 +5,7 @@ use crate::state::run_store::RunStore;
 use std::rc::Rc;
 use wavetank_explain::why_questions::{QuestionAnswer, QuestionAtEvent, about_server};
 use wavetank_raft::{RoleName, ServerId, Term};
-use wavetank_sim::sim::{EventId, Server};
+use wavetank_sim::{EventId, Server};
 
 /// The most events offered under "Show me".
 const EVENTS_MAX: usize = 6;

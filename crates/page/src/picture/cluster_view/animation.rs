@@ -14,7 +14,7 @@ use crate::browser::user_preferences::current_theme;
 use crate::picture::geometry::{BezierPath, SvgPoint};
 use crate::state::run_store::{AnimatedPageLayer, AnimationFrameTiming, RunStore};
 use std::rc::Rc;
-use wavetank_sim::sim::Endpoint;
+use wavetank_sim::Endpoint;
 use web_sys::Element;
 
 /// The time constant for smoothing the traffic lines, in real milliseconds.

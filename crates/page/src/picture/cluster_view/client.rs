@@ -12,7 +12,7 @@ use crate::picture::text_width::shortened;
 use crate::state::page_state::ServerArrangement;
 use wavetank_base::i18n::say;
 use wavetank_explain::layout::figure::Rect;
-use wavetank_sim::sim::{ClientId, Endpoint};
+use wavetank_sim::{ClientId, Endpoint};
 use yew::prelude::*;
 
 /// The room beside a client for its timer.

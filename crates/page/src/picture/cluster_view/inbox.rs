@@ -23,7 +23,7 @@ use card_slots::{MessageCardSlot, has_room_for_actions, place_slots};
 use source::MessageCard;
 use std::rc::Rc;
 use wavetank_base::i18n::say;
-use wavetank_sim::sim::{Endpoint, PacketName};
+use wavetank_sim::{Endpoint, PacketName};
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -19,7 +19,7 @@ use crate::state::page_state::ServerArrangement;
 use std::rc::Rc;
 use wavetank_base::i18n::say;
 use wavetank_explain::layout::figure::Rect;
-use wavetank_sim::sim::Endpoint;
+use wavetank_sim::Endpoint;
 
 /// The size of a message without a label.
 const ARROW: f64 = 13.0;

@@ -6,7 +6,7 @@ use crate::labels::term_class;
 use crate::picture::geometry::{BezierPath, CUT_MARK, ClusterGeometry, ClusterPositions, SvgPoint};
 use wavetank_base::i18n::say;
 use wavetank_raft::ServerId;
-use wavetank_sim::sim::Endpoint;
+use wavetank_sim::Endpoint;
 use yew::prelude::*;
 
 /// The fractions of a link at which a cut is marked.

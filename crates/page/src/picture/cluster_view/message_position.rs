@@ -2,7 +2,7 @@
 
 use super::view_model::PacketView;
 use crate::picture::geometry::{BezierPath, SvgPoint};
-use wavetank_sim::sim::PacketName;
+use wavetank_sim::PacketName;
 
 /// The fraction of its path at which a message that will be lost starts to fall.
 const FALLS_FROM: f64 = 0.45;
@@ -68,7 +68,7 @@ mod tests {
     use super::super::view_model::{MessageGlyph, MessageLabel, MessageShape};
     use super::*;
     use wavetank_raft::ServerId;
-    use wavetank_sim::sim::Endpoint;
+    use wavetank_sim::Endpoint;
 
     fn packet(doomed: bool) -> PacketView {
         let end = |n| Endpoint::Server(ServerId::first(5).nth(n).expect("five servers"));

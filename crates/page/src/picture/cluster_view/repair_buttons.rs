@@ -11,7 +11,7 @@ use crate::state::page_state::ServerArrangement;
 use crate::state::run_store::RunStore;
 use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_explain::layout::figure::Rect;
-use wavetank_sim::sim::Action;
+use wavetank_sim::Action;
 use yew::prelude::*;
 
 /// A button's height, and the room that it adds to its label's width, in em.

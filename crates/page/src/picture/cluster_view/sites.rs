@@ -8,8 +8,8 @@ use crate::picture::geometry::ClusterGeometry;
 use crate::picture::text_width;
 use wavetank_base::i18n::say;
 use wavetank_explain::layout::figure::Rect;
-use wavetank_sim::sim::options::number_parsing_and_formatting::ms_text;
-use wavetank_sim::sim::sites::site_letter;
+use wavetank_sim::options::number_parsing_and_formatting::ms_text;
+use wavetank_sim::sites::site_letter;
 use yew::prelude::*;
 
 /// Draws what lies behind the links.

@@ -23,12 +23,12 @@ use wavetank_raft::{
     SnapshotOutcome, Term, Timer,
 };
 use wavetank_sim::kv::KvOutput;
-use wavetank_sim::sim::sites::SiteLayout;
-use wavetank_sim::sim::{
+use wavetank_sim::sites::SiteLayout;
+use wavetank_sim::{
     Action, ClientId, ClientReply, DropReason, Endpoint, EventKind, Packet, PacketContent, PacketName,
     Server, World,
 };
-use wavetank_sim::timeline::Run;
+use wavetank_timeline::Run;
 
 /// The maximum number of messages that are drawn.
 const PACKETS_MAX: usize = 400;
@@ -238,7 +238,7 @@ pub fn reachable_minority(world: &World, server: &Server) -> Option<MajorityCoun
 
     let id = server.node.id();
     MajorityCount::short_of_quorum(
-        wavetank_explain::explain::reached(world, id).iter().chain([id]).collect(),
+        wavetank_explain::sentences::reached(world, id).iter().chain([id]).collect(),
         server.node.configuration(),
     )
 }

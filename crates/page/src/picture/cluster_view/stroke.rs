@@ -4,7 +4,7 @@ use super::view_model::ClusterView;
 use crate::picture::geometry::{BezierPath, SvgPoint, groups};
 use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_raft::ServerId;
-use wavetank_sim::sim::Endpoint;
+use wavetank_sim::Endpoint;
 use yew::prelude::*;
 
 /// A pointer that stays this near to where it went down clicks rather than draws.

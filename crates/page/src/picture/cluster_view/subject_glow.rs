@@ -3,7 +3,7 @@
 use super::view_model::ServerView;
 use crate::labels::term_class;
 use wavetank_explain::layout::figure::Rect;
-use wavetank_sim::sim::ClientId;
+use wavetank_sim::ClientId;
 use yew::prelude::*;
 
 /// The radii of a glow's discs, in those of its server.

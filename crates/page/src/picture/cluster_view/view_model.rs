@@ -6,7 +6,7 @@ use crate::picture::geometry::{BezierPath, ClusterGeometry, ClusterPositions, Si
 use crate::picture::majority_count::MajorityCount;
 use crate::state::run_store::membership::MembershipStatus;
 use wavetank_raft::{Configuration, Index, RoleName, ServerId, ServerSet, Term};
-use wavetank_sim::sim::{ClientId, CutLinks, PacketName};
+use wavetank_sim::{ClientId, CutLinks, PacketName};
 use yew::AttrValue;
 
 /// How a message is drawn.

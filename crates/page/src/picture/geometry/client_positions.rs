@@ -8,8 +8,8 @@ use super::sizes::CLIENT_HEIGHTS;
 use crate::state::page_state::ServerArrangement;
 use wavetank_explain::layout::sides::groups;
 use wavetank_raft::{ServerId, ServerSet};
-use wavetank_sim::sim::ClientId;
-use wavetank_sim::timeline::term_history::RecordedCutLinks;
+use wavetank_sim::ClientId;
+use wavetank_timeline::term_history::RecordedCutLinks;
 
 /// The horizontal distance between clients that are drawn in a row, with a note and without, in CSS pixels.
 const PITCHES: (f64, f64) = (184.0, 38.0);

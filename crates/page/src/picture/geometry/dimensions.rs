@@ -6,7 +6,7 @@ use super::site_grid::SiteGrid;
 use super::sizes::{BADGED_RADIUS_MIN, CARD, FONT_SIZE, LABEL_WIDTH, LABELS, RADIUS, scale_font};
 use crate::state::page_state::ServerArrangement;
 use wavetank_raft::{ServerId, ServerSet};
-use wavetank_sim::sim::Endpoint;
+use wavetank_sim::Endpoint;
 
 /// The space above the top server's centre, for its votes.
 pub(super) const TOP_MARGIN: f64 = 72.0;

@@ -7,7 +7,7 @@ use crate::state::page_state::ServerArrangement;
 use wavetank_base::collections::by_key;
 use wavetank_explain::layout::sides::groups;
 use wavetank_raft::{ServerId, ServerSet};
-use wavetank_sim::timeline::term_history::RecordedCutLinks;
+use wavetank_timeline::term_history::RecordedCutLinks;
 
 /// The minimum distance between two servers' centres, so that neither covers the other's term.
 pub(super) const SERVER_DISTANCE_MIN: f64 = 104.0;

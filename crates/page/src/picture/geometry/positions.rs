@@ -6,8 +6,8 @@ use super::sizes::{FONT_SIZE, LABEL_WIDTH, RADIUS};
 use super::{client_positions, partition};
 use crate::state::page_state::ServerArrangement;
 use wavetank_raft::{ServerId, ServerSet};
-use wavetank_sim::sim::{ClientId, Endpoint};
-use wavetank_sim::timeline::term_history::RecordedCutLinks;
+use wavetank_sim::{ClientId, Endpoint};
+use wavetank_timeline::term_history::RecordedCutLinks;
 
 /// The positions of servers, clients and partition lines.
 #[derive(Clone, Debug, Default, PartialEq)]

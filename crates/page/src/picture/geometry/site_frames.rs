@@ -7,8 +7,8 @@ use super::site_grid::NAME_HEIGHT;
 use crate::state::page_state::ServerArrangement;
 use wavetank_base::collections::by_key;
 use wavetank_raft::ServerId;
-use wavetank_sim::sim::Endpoint;
-use wavetank_sim::sim::sites::SiteLayout;
+use wavetank_sim::Endpoint;
+use wavetank_sim::sites::SiteLayout;
 
 /// The room left of a row's server in which a site's whole name fits before the server's button.
 const NAMED_MARGIN_MIN: f64 = 125.0;

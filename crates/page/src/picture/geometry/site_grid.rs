@@ -4,7 +4,7 @@ use super::shapes::{BezierPath, PixelSize, SvgPoint, SvgRect};
 use super::sizes::{RADIUS, measure_clients, scale_font};
 use std::ops::RangeInclusive;
 use wavetank_raft::{ServerId, ServerSet};
-use wavetank_sim::sim::sites::SITES_MAX;
+use wavetank_sim::sites::SITES_MAX;
 
 /// The scales that are tried, in twentieths.
 const SCALES: RangeInclusive<u32> = 10..=30;

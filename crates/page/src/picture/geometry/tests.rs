@@ -6,9 +6,9 @@ use super::shapes::SvgRect;
 use super::*;
 use crate::state::page_state::ServerArrangement;
 use wavetank_raft::{ServerId, ServerSet};
-use wavetank_sim::sim::sites::SiteLayout;
-use wavetank_sim::sim::{ClientId, Endpoint};
-use wavetank_sim::timeline::term_history::RecordedCutLinks;
+use wavetank_sim::sites::SiteLayout;
+use wavetank_sim::{ClientId, Endpoint};
+use wavetank_timeline::term_history::RecordedCutLinks;
 
 /// Typical sizes of the cluster view: on phones, beside the logs with and without the tools, and on a
 /// projector.

@@ -10,8 +10,8 @@ use std::rc::Rc;
 use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, say};
 use wavetank_raft::{Index, Lease, Payload, Rule, ServerId, ServerSet, Timer};
 use wavetank_sim::kv::{KvCommand, KvStore, Op};
-use wavetank_sim::sim::{ClientId, PacketContent, Server, ServerSummary};
-use wavetank_sim::timeline::{CONTEXT_EVENTS, Run};
+use wavetank_sim::{ClientId, PacketContent, Server, ServerSummary};
+use wavetank_timeline::{CONTEXT_EVENTS, Run};
 
 /// The most entries that are applied again to find the state machine's earlier values.
 const REPLAYED_MAX: u64 = 500;

@@ -4,9 +4,9 @@ use super::source::read_inside;
 use super::view_model::{Change, InsideView, Variable};
 use crate::picture::tests::perform;
 use crate::picture::values::join_values;
+use wavetank_sim::Setup;
 use wavetank_sim::kv::{KvStore, Op};
-use wavetank_sim::sim::Setup;
-use wavetank_sim::timeline::Run;
+use wavetank_timeline::Run;
 
 fn play(commands: &str, server: &str) -> InsideView {
     let mut run = Run::new(&Setup::new(3, 1)).unwrap();

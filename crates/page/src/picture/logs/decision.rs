@@ -9,7 +9,7 @@ use crate::picture::majority_count::MajorityCount;
 use std::cmp::Ordering;
 use view_model::{ComparedValues, RequestComparisonView, ServerDecisionView};
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_explain::explain::majority_overlap::{CountedGroup, GroupCriterion};
+use wavetank_explain::sentences::majority_overlap::{CountedGroup, GroupCriterion};
 use wavetank_raft::{Index, ServerSet, Term};
 use yew::prelude::*;
 

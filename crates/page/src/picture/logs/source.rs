@@ -17,14 +17,14 @@ use crate::state::run_store::{RunStore, SelectedItem, membership, sides};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use wavetank_base::i18n::say;
+use wavetank_check::Violation;
 use wavetank_explain::story::Subject;
 use wavetank_explain::why_questions::entry_before;
 use wavetank_raft::{Configuration, Index, Log, Payload, Rules, ServerId, ServerSet, Term};
-use wavetank_sim::check::Violation;
 use wavetank_sim::kv::{KvCommand, Op};
-use wavetank_sim::sim::{Action, ClientId, EventId, Server, World};
-use wavetank_sim::timeline::term_history::{NotableEventKind, TermHistoryEvent};
-use wavetank_sim::timeline::{CONTEXT_EVENTS, Recording, Run, StartState, TimedAction};
+use wavetank_sim::{Action, ClientId, EventId, Server, World};
+use wavetank_timeline::term_history::{NotableEventKind, TermHistoryEvent};
+use wavetank_timeline::{CONTEXT_EVENTS, Recording, Run, StartState, TimedAction};
 
 /// The longest given log beside which a run that is watched still gets the ring.
 const WATCHED_GIVEN_MAX: u64 = 6;
@@ -400,7 +400,7 @@ mod tests {
     use wavetank_raft::ConfigChange;
 
     fn waits(state: &str) -> Option<CommitBlocker> {
-        let world = StartState::State(state.into()).world(&wavetank_sim::sim::Setup::new(5, 1)).unwrap();
+        let world = StartState::State(state.into()).world(&wavetank_sim::Setup::new(5, 1)).unwrap();
         commit_blocker(&world, &world.servers()[0])
     }
 
@@ -417,8 +417,7 @@ mod tests {
     fn a_copy_counts_only_once_it_is_on_disk() {
         let stalls = ["S3", "S4", "S5"].map(|server| format!("disk {server} stall 5s\nwait 0ms\n")).concat();
         let script = format!("timeout S1\nwait 200ms\n{stalls}client S1 x = 1\nwait 200ms");
-        let played =
-            wavetank_learn::learn::lesson::scenario::play(&script, &wavetank_sim::sim::Setup::new(5, 1));
+        let played = wavetank_scripts::scenario::play(&script, &wavetank_sim::Setup::new(5, 1));
         let run = played.unwrap().run;
         assert_eq!(
             commit_blocker(run.world(), &run.world().servers()[0]),

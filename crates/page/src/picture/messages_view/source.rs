@@ -3,11 +3,11 @@
 use crate::state::run_store::sides::cuts_before;
 use crate::state::run_store::{RunStore, SelectedItem};
 use wavetank_base::i18n::say;
-use wavetank_explain::explain::{EventDescriptionContext, sentence};
+use wavetank_explain::sentences::{EventDescriptionContext, sentence};
 use wavetank_explain::story::chart::{ChartOptions, MessageChart};
 use wavetank_explain::why_questions::RunHeadline;
 use wavetank_raft::{Index, ServerId, Term};
-use wavetank_sim::sim::EventId;
+use wavetank_sim::EventId;
 
 /// Returns the entry that was selected in the logs.
 pub fn find_selected_entry(run_store: &RunStore) -> Option<(Index, Term)> {

@@ -6,7 +6,7 @@ use wavetank_base::i18n::say;
 use wavetank_explain::why_questions::proof::Proof;
 use wavetank_explain::why_questions::{QuestionAnswer, QuestionAtEvent};
 use wavetank_raft::{Index, Payload, Term};
-use wavetank_sim::timeline::Run;
+use wavetank_timeline::Run;
 
 /// Returns the view for an entry and the latest election. `None` if the trace does not show the entry's commit.
 fn of_entry(run: &Run, index: Index, term: Term) -> Option<ProofView> {

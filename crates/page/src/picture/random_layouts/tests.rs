@@ -24,9 +24,9 @@ use wavetank_explain::layout::history::RunHistory;
 use wavetank_explain::story::chart::{ChartOptions, MessageChart};
 use wavetank_raft::{Index, ReadMode, ServerId, ServerSet};
 use wavetank_sim::kv::Op;
-use wavetank_sim::sim::sites::SiteLayout;
-use wavetank_sim::sim::{Action, ClientId, Setup};
-use wavetank_sim::timeline::{Run, StartState};
+use wavetank_sim::sites::SiteLayout;
+use wavetank_sim::{Action, ClientId, Setup};
+use wavetank_timeline::{Run, StartState};
 
 const KEYS: [&str; 6] = ["x", "y", "status", "name", "城市", "account:4711:balance"];
 const VALUES: [&str; 7] =

@@ -4,8 +4,8 @@ use crate::labels::{self, LabelledValue};
 use crate::picture::role_key;
 use crate::state::run_store::{RunStore, SelectedItem};
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_sim::sim::sites::site_letter;
-use wavetank_sim::timeline::Run;
+use wavetank_sim::sites::site_letter;
+use wavetank_timeline::Run;
 
 /// The most characters of a command in a title.
 const COMMAND_MAX: usize = 24;

@@ -6,7 +6,7 @@ use std::fmt::Display;
 use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use wavetank_explain::layout::term_history::{TermHistoryAxisUnit, VisibleAxisRange, at, cut_off, sides};
 use wavetank_raft::{RoleName, ServerId};
-use wavetank_sim::timeline::term_history::{
+use wavetank_timeline::term_history::{
     NotableEventKind, ServerProcessStatus, ServerStatusRoleTerm, TermHistory, TermHistoryEvent,
     TimedNotableEvent,
 };

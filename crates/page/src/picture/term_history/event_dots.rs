@@ -5,7 +5,7 @@ use super::view_model::TermHistoryView;
 use std::sync::Arc;
 use wavetank_explain::layout::term_history::{TermHistoryAxisUnit, VisibleAxisRange};
 use wavetank_raft::ServerId;
-use wavetank_sim::sim::{Event, EventKind};
+use wavetank_sim::{Event, EventKind};
 
 /// How many events before and after the moment are examined.
 const REACH: u64 = 400;

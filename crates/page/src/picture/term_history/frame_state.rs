@@ -18,7 +18,7 @@ use crate::browser::{canvas, dom};
 use crate::state::run_store::RunStore;
 use wavetank_base::i18n::say;
 use wavetank_explain::layout::term_history::{TermHistoryAxisUnit, TermHistoryLayout, VisibleAxisRange};
-use wavetank_sim::timeline::SeekTarget;
+use wavetank_timeline::SeekTarget;
 use web_sys::{CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlElement};
 
 /// The fraction of the width at which the playhead stays while the chart scrolls with it.

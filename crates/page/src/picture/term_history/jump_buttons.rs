@@ -5,7 +5,7 @@ use crate::state::hooks::use_run_store;
 use crate::widgets::fields::value_of;
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::say;
-use wavetank_sim::timeline::JumpEventKind;
+use wavetank_timeline::JumpEventKind;
 use yew::prelude::*;
 
 /// The kinds of events to jump to, each with its selector in the message catalogue.

@@ -14,7 +14,7 @@ use wavetank_explain::layout::term_history::{
     PositionedEventMarker, TermHistoryLayout, TermHistorySegment, VisibleAxisRange, cut_off, sides,
 };
 use wavetank_raft::{RoleName, ServerId};
-use wavetank_sim::timeline::term_history::{
+use wavetank_timeline::term_history::{
     LeaderConfiguration, NotableEventKind, RecordedCutLinks, ServerProcessStatus, ServerStatusRoleTerm,
     TermHistoryEvent,
 };

@@ -3,11 +3,11 @@
 use super::view_model::{BranchExtentAndSelection, PlayheadPosition, TermHistoryView};
 use crate::state::run_store::{RunStore, SelectedItem};
 use std::sync::Arc;
-use wavetank_explain::explain::{EventDescriptionContext, phrase, sentence};
 use wavetank_explain::layout::term_history::TermHistoryAxisUnit;
-use wavetank_sim::sim::Event;
-use wavetank_sim::timeline::Timeline;
-use wavetank_sim::timeline::term_history::NotableEventKind;
+use wavetank_explain::sentences::{EventDescriptionContext, phrase, sentence};
+use wavetank_sim::Event;
+use wavetank_timeline::Timeline;
+use wavetank_timeline::term_history::NotableEventKind;
 
 /// Calls a function with the current view of the term history.
 pub fn with_view<T>(

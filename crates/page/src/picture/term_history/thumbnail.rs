@@ -3,7 +3,7 @@
 use super::dimensions::{GAP, bar_height_share};
 use crate::labels::term_class;
 use wavetank_explain::layout::term_history::{TermHistoryLayout, TermHistorySegment};
-use wavetank_sim::timeline::term_history::{NotableEventKind, ServerProcessStatus, ServerStatusRoleTerm};
+use wavetank_timeline::term_history::{NotableEventKind, ServerProcessStatus, ServerStatusRoleTerm};
 use yew::prelude::*;
 
 /// Draws the lanes as an SVG without text. `width` is the width for which `picture` was laid out, and `lane`

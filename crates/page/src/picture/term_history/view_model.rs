@@ -1,7 +1,7 @@
 //! The data from which the term history is drawn. Its lanes and marks are borrowed, never copied.
 
 use wavetank_raft::ServerId;
-use wavetank_sim::timeline::TermHistory;
+use wavetank_timeline::TermHistory;
 
 /// The notable positions of a run on the axis, and the selected server.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]

@@ -2,7 +2,7 @@
 
 use crate::state::run_store::RunStore;
 use wavetank_raft::Term;
-use wavetank_sim::timeline::term_history::{NotableEventKind, TermHistoryEvent};
+use wavetank_timeline::term_history::{NotableEventKind, TermHistoryEvent};
 
 /// The number of latest terms that are coloured.
 const TERMS_MAX: usize = 40;

@@ -1,8 +1,8 @@
 //! Reads from the run which keys are worth showing.
 
 use super::rank_keys;
+use wavetank_sim::World;
 use wavetank_sim::kv::KvStore;
-use wavetank_sim::sim::World;
 
 /// Returns the keys whose values tell the running servers apart, and then those written last.
 pub fn rank_shown_keys(world: &World) -> Vec<String> {

@@ -5,10 +5,8 @@
 
 use crate::browser::user_preferences::storage;
 use std::cell::RefCell;
-use wavetank_sim::sim::Action;
-use wavetank_sim::timeline::{
-    ActionJournal, JournalPlaybackPosition, RunDocument, RunTimestamp, TimedAction,
-};
+use wavetank_sim::Action;
+use wavetank_timeline::{ActionJournal, JournalPlaybackPosition, RunDocument, RunTimestamp, TimedAction};
 
 /// The prefix of journal keys in local storage. It is followed by the run's id, a dot, and `whole`, `moment`
 /// or a line number.

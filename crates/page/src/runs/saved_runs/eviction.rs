@@ -6,8 +6,8 @@
 use crate::state::run_store::RunAuthor;
 use serde::Deserialize;
 use wavetank_base::collections::sort_by_key;
-use wavetank_sim::timeline::DOCUMENT;
-use wavetank_sim::timeline::saved_run_list::{BYTES_MAX, SavedRunMetadata, UNNAMED_MAX, UNTOUCHED_MAX};
+use wavetank_timeline::DOCUMENT;
+use wavetank_timeline::saved_run_list::{BYTES_MAX, SavedRunMetadata, UNNAMED_MAX, UNTOUCHED_MAX};
 
 /// A saved run's metadata, available without reading its document.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -10,8 +10,8 @@ use crate::state::setup::url_query;
 use crate::state::store::namespaced_storage::{BrowserStorage, StorageBackend};
 use gloo_timers::callback::Timeout;
 use wavetank_base::i18n::{LocalizedTextArgument, say};
-use wavetank_sim::timeline::saved_run_list::SavedRunMetadata;
-use wavetank_sim::timeline::{DocumentError, RunDocument};
+use wavetank_timeline::saved_run_list::SavedRunMetadata;
+use wavetank_timeline::{DocumentError, RunDocument};
 
 /// The session storage key for the tab's run. Its value is the run's id, a space, and the URL at that time.
 const SESSION: &str = "tab";

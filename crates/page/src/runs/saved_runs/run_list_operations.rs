@@ -16,9 +16,9 @@ use crate::state::run_store::{NoticeKind, RunAuthor, RunStore};
 use std::collections::BTreeSet;
 use wavetank_base::collections::collect_by_insertion;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::what_if::editing;
-use wavetank_sim::timeline::saved_run_list::{SavedRunMetadata, runs_in};
-use wavetank_sim::timeline::{DOCUMENT, NAME_MAX, RunDocument, TEXT_MAX};
+use wavetank_scripts::what_if::editing;
+use wavetank_timeline::saved_run_list::{SavedRunMetadata, runs_in};
+use wavetank_timeline::{DOCUMENT, NAME_MAX, RunDocument, TEXT_MAX};
 use web_sys::File;
 
 /// Which browser tab has a run open.

@@ -8,7 +8,7 @@ use crate::widgets::menu::Menu;
 use crate::widgets::slider::Slider;
 use wavetank_base::i18n::{LocalizedTextArgument, say};
 use wavetank_raft::TimerRange;
-use wavetank_sim::sim::{Action, NetworkLinkOptions};
+use wavetank_sim::{Action, NetworkLinkOptions};
 use yew::prelude::*;
 
 const NETWORK_MENU: &str = "network-menu";

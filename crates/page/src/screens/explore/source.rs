@@ -4,9 +4,9 @@ use crate::runs::examples;
 use crate::state::page_handle::PageHandle;
 use crate::state::run_store::RunStore;
 use crate::state::setup::screen_route::ScreenRoute;
-use wavetank_learn::learn::what_if::moves;
 use wavetank_raft::{Index, ServerId};
-use wavetank_sim::sim::NetworkLinkOptions;
+use wavetank_scripts::what_if::moves;
+use wavetank_sim::NetworkLinkOptions;
 
 /// Returns the names of the cluster commands that are relevant to the run's current state.
 pub fn relevant_commands(run_store: &RunStore, page: &PageHandle) -> Vec<&'static str> {

@@ -19,7 +19,7 @@ use crate::widgets::frame::{BACK_BUTTON, MAIN_BUTTON, StepBar, main_button};
 use crate::widgets::localized_html::IntoHtml;
 use crate::widgets::page_link::lesson_link;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::examples::{find_lesson, find_next, find_successor};
+use wavetank_examples::{find_lesson, find_next, find_successor};
 use yew::prelude::*;
 
 fn find_example(page: &PageHandle) -> Option<&str> {

@@ -6,9 +6,7 @@ use super::replay::{Purpose, Replay};
 use super::state::{Game, Origin, ProofStep, Remark, Scene, Verdict};
 use super::turn_captions::{Caption, explain_vote, tell_turn};
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::learn::game::{
-    Card, GameMove, Hand, MOVES_MAX, MoveOutcome, Turn, Weakness, find_exposed, is_safe,
-};
+use wavetank_game::{Card, GameMove, Hand, MOVES_MAX, MoveOutcome, Turn, Weakness, find_exposed, is_safe};
 
 /// A replay only names the moves that pass by themselves, so their captions have no detail.
 pub fn tell_scene(game: &Game) -> Vec<LocalizedText> {

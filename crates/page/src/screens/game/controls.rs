@@ -7,7 +7,7 @@ use crate::widgets::frame::{back_button, main_button, quiet_main_button};
 use crate::widgets::html_builders::{element, join, wrap_in_element};
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::learn::game::{Card, GameMove, MoveOutcome, Turn, list_servers};
+use wavetank_game::{Card, GameMove, MoveOutcome, Turn, list_servers};
 use wavetank_raft::ServerId;
 use yew::prelude::*;
 

@@ -3,7 +3,7 @@
 use crate::picture::geometry::LogRowSize;
 use crate::picture::logs::row::text_at;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::learn::game::Payment;
+use wavetank_game::Payment;
 use wavetank_raft::ServerId;
 use yew::prelude::*;
 

@@ -12,7 +12,7 @@ use crate::picture::logs::row::{LogRow, cell_bounds, text_at};
 use crate::picture::logs::view_model::{LogCellView, LogRowView};
 use std::rc::Rc;
 use wavetank_base::i18n::{all, say};
-use wavetank_learn::learn::game::{BankServer, BankState, GameMove, MoveOutcome, Payment, Turn};
+use wavetank_game::{BankServer, BankState, GameMove, MoveOutcome, Payment, Turn};
 use wavetank_raft::{Index, ServerId};
 use web_sys::Element;
 use yew::prelude::*;

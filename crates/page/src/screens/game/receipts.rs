@@ -6,7 +6,7 @@ use crate::widgets::html_builders::{element, wrap_in_element};
 use crate::widgets::localized_html::IntoHtml;
 use crate::widgets::receipt_slip::{RECEIPTS_MAX, draw_slip};
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::game::{BankState, Payment};
+use wavetank_game::{BankState, Payment};
 use yew::prelude::*;
 
 /// The oldest receipts give way to newer ones, unless their payment has vanished.

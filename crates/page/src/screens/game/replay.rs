@@ -3,7 +3,7 @@
 //! A replay repeats the player's moves rather than the simulator's actions, because the same move takes different
 //! messages once another rule is on.
 
-use wavetank_learn::learn::game::{Board, Card, GameMove, MoveOutcome, Turn, list_servers};
+use wavetank_game::{Board, Card, GameMove, MoveOutcome, Turn, list_servers};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {

@@ -5,7 +5,7 @@ use crate::state::page_handle::PageHandle;
 use crate::widgets::html_builders::{element, join, wrap_in_element};
 use crate::widgets::page_link::lesson_link;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::game::{Card, Hand};
+use wavetank_game::{Card, Hand};
 use yew::prelude::*;
 
 pub fn draw_rules(page: &PageHandle, hand: Hand) -> Html {

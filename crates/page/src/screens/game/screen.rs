@@ -27,7 +27,7 @@ use crate::widgets::notices::Notices;
 use crate::widgets::page_link::lesson_link;
 use gloo_timers::callback::Timeout;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::learn::game::{Card, GameProgress, Hand, list_servers};
+use wavetank_game::{Card, GameProgress, Hand, list_servers};
 use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
 

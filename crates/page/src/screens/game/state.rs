@@ -6,7 +6,7 @@ use super::majorities::Majorities;
 use super::replay::{Purpose, Replay};
 use std::rc::Rc;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::learn::game::{
+use wavetank_game::{
     BankState, Board, Card, GameMove, GameProgress, Hand, MOVES_MAX, Turn, Weakness, WonRound, find_attack,
     find_exposed, list_servers,
 };

@@ -6,7 +6,7 @@ use crate::state::page_handle::PageHandle;
 use crate::state::setup::screen_route::ScreenRoute;
 use std::cell::RefCell;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::learn::game::{Card, GameProgress};
+use wavetank_game::{Card, GameProgress};
 
 /// Comes before a round's number in its address.
 pub const ROUND_PREFIX: &str = "round-";

@@ -5,9 +5,9 @@ use rand::rngs::Xoshiro256PlusPlus;
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::game::{Card, GameMove, GameProgress, MOVES_MAX};
-use wavetank_learn::learn::lesson::parse;
-use wavetank_learn::learn::markdown::to_plain_text;
+use wavetank_game::{Card, GameMove, GameProgress, MOVES_MAX};
+use wavetank_lessons::markdown::to_plain_text;
+use wavetank_lessons::parse;
 
 const FOUR: &str = "disk.majority.longer.newer";
 const FIGURE_8: &str = "p1e23p2e13c13e23c21c23";

@@ -1,7 +1,7 @@
 //! The caption of a single move: what it did, and why.
 
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::learn::game::{Card, GameMove, Hand, MoveOutcome, Payment, Turn};
+use wavetank_game::{Card, GameMove, Hand, MoveOutcome, Payment, Turn};
 
 /// A headline and its detail.
 pub type Caption = [LocalizedText; 2];

@@ -6,8 +6,8 @@ use crate::widgets::fields::{on_submit, value_of};
 use crate::widgets::localized_html::IntoHtml;
 use crate::widgets::manual_links::draw_see_manual;
 use wavetank_base::i18n::say;
-use wavetank_formats::import::view::goal_names;
-use wavetank_sim::check::goal::{GOAL_MAX, Goal};
+use wavetank_check::goal::{GOAL_MAX, Goal};
+use wavetank_interop::import::view::goal_names;
 use yew::prelude::*;
 
 /// The goal that the field begins with.

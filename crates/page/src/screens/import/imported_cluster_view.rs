@@ -7,8 +7,8 @@ use crate::picture::cluster_view::server::ServerGlyph;
 use crate::picture::cluster_view::view_model::{ServerView, VoteStatus};
 use crate::picture::geometry::{ClusterGeometry, ClusterLayout, PixelSize};
 use wavetank_base::i18n::say;
-use wavetank_formats::import::ServerStateField;
-use wavetank_formats::import::view::ImportedServerView;
+use wavetank_interop::import::ServerStateField;
+use wavetank_interop::import::view::ImportedServerView;
 use wavetank_raft::{Index, MAX_SERVERS, RoleName, ServerId, Term};
 use yew::prelude::*;
 

@@ -5,14 +5,14 @@ use crate::browser::dom;
 use crate::browser::hooks::use_element;
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::{LocalizedTextArgument, say};
-use wavetank_formats::import::LogPropertyVerdict;
+use wavetank_interop::import::LogPropertyVerdict;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// The list of checked properties, each with its verdict.
 #[component]
 pub fn ImportedVerdicts(props: &LogViewerSelectionProps) -> Html {
-    let row = |judged: &wavetank_formats::import::view::PropertyVerdictView| {
+    let row = |judged: &wavetank_interop::import::view::PropertyVerdictView| {
         let (class, sign) = match judged.verdict {
             LogPropertyVerdict::Held => ("holds", "✓"),
             LogPropertyVerdict::Violated => ("trouble", "✕"),

@@ -11,8 +11,8 @@ use crate::picture::logs::view_model::{LogCellView, LogRowView};
 use crate::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
 use wavetank_base::i18n::say;
-use wavetank_formats::import::cluster_log::ImportedEntryKind;
-use wavetank_formats::import::view;
+use wavetank_interop::import::cluster_log::ImportedEntryKind;
+use wavetank_interop::import::view;
 use wavetank_raft::{Index, MAX_SERVERS, ServerId, Term};
 use yew::prelude::*;
 

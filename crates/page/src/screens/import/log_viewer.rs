@@ -15,7 +15,7 @@ use crate::widgets::localized_html::IntoHtml;
 use crate::widgets::manual_links::with_manual_links;
 use std::rc::Rc;
 use wavetank_base::i18n::{LocalizedTextArgument, say};
-use wavetank_formats::import::ClusterLogView;
+use wavetank_interop::import::ClusterLogView;
 use web_sys::Element;
 use yew::prelude::*;
 

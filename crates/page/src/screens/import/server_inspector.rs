@@ -5,8 +5,8 @@ use crate::browser::hooks::use_element;
 use crate::widgets::fields::value_of;
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::say;
-use wavetank_formats::import::view::ImportedServerView;
-use wavetank_formats::import::{ClusterLogView, ImportedServerState, ServerIndex, ServerStateField};
+use wavetank_interop::import::view::ImportedServerView;
+use wavetank_interop::import::{ClusterLogView, ImportedServerState, ServerIndex, ServerStateField};
 use yew::prelude::*;
 
 /// Returns the next step that concerns `server`, wrapping around at the end.

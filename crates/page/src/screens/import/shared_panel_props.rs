@@ -1,8 +1,8 @@
 //! The properties and helpers that all panels of the imported-log viewer share.
 
 use std::rc::Rc;
-use wavetank_formats::import::ClusterLogView;
-use wavetank_formats::import::view::ImportedServerView;
+use wavetank_interop::import::ClusterLogView;
+use wavetank_interop::import::view::ImportedServerView;
 use yew::prelude::*;
 
 /// The width reserved for server names on the left of each panel, in pixels.

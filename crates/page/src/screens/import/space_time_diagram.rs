@@ -5,8 +5,8 @@ use crate::labels::truncate_with_ellipsis;
 use crate::widgets::localized_html::IntoHtml;
 use std::ops::Range;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_formats::import::ClusterLogView;
-use wavetank_formats::import::diagram::{ImportedDiagramEvent, ImportedMessageArrow, point_of};
+use wavetank_interop::import::ClusterLogView;
+use wavetank_interop::import::diagram::{ImportedDiagramEvent, ImportedMessageArrow, point_of};
 use yew::prelude::*;
 
 /// The width of a column, in pixels.

@@ -6,7 +6,7 @@ use crate::state::page_handle::PerScreenStore;
 use crate::state::run_store::NoticeKind;
 use crate::state::store::namespaced_storage::NamespacedStorage;
 use std::rc::Rc;
-use wavetank_formats::import::ClusterLogView;
+use wavetank_interop::import::ClusterLogView;
 
 /// The check of one history, or the import of all logs. `F` is the file handle, which tests replace.
 pub struct ImportTask<F> {

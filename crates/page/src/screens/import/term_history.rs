@@ -6,8 +6,8 @@ use crate::browser::dom;
 use crate::labels::term_class;
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::say;
-use wavetank_formats::import::ClusterLogView;
-use wavetank_formats::import::cluster_log::ImportedRole;
+use wavetank_interop::import::ClusterLogView;
+use wavetank_interop::import::cluster_log::ImportedRole;
 use wavetank_raft::Term;
 use yew::prelude::*;
 
@@ -96,7 +96,7 @@ pub fn ImportedTermHistory(props: &LogViewerSelectionProps) -> Html {
         let to = lane.get(n + 1).map_or(count, |next| next.from);
         lane[n].draw_bar(x(from), x(to) - x(from))
     };
-    let mark = |(n, step): (usize, &wavetank_formats::import::view::ImportedKeyEventView)| {
+    let mark = |(n, step): (usize, &wavetank_interop::import::view::ImportedKeyEventView)| {
         let middle = x(n) + one / 2.0;
         let y = f64::from(step.server) * LANE + LANE / 2.0;
         if step.starts {

@@ -8,7 +8,7 @@ use crate::state::hooks::{use_page, use_store};
 use crate::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::lesson::{AnswerKind, Paragraph};
+use wavetank_lessons::{AnswerKind, Paragraph};
 use yew::prelude::*;
 
 /// Visible only in print. It is always rendered, since a browser does not wait for the page before it prints.

@@ -27,7 +27,7 @@ use crate::widgets::notices::Notices;
 use std::rc::Rc;
 use wavetank_base::i18n::say;
 use wavetank_raft::ServerSet;
-use wavetank_sim::sim::PacketName;
+use wavetank_sim::PacketName;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 

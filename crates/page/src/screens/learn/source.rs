@@ -8,14 +8,14 @@ use crate::picture::proof::{self, ProofView};
 use crate::picture::role_key;
 use crate::state::run_store::RunStore;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::learn::lesson::{
+use wavetank_lessons::{
     InlineReferenceTarget, LearnerStuckReason, Lesson, LessonButtonOrSlider, LessonError, LessonScript,
     LessonStep, LessonTask, OrderingPuzzle, TaskAttempt,
 };
 use wavetank_raft::{Index, RoleName, ServerSet, Term};
 use wavetank_sim::kv::Op;
-use wavetank_sim::sim::{Action, PacketName, RequestOutcome, Server, World};
-use wavetank_sim::timeline::{Recording, Run, TimedAction, Timeline};
+use wavetank_sim::{Action, PacketName, RequestOutcome, Server, World};
+use wavetank_timeline::{Recording, Run, TimedAction, Timeline};
 
 pub fn read_proof(run_store: &RunStore) -> Option<ProofView> {
     run_store.with_run(proof::source::of_last_commit)

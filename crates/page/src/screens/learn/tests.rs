@@ -21,11 +21,11 @@ use crate::state::store::namespaced_storage::{MemoryStorage, NamespacedStorage};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wavetank_grading::{ClassGrades, SubmittedFile};
-use wavetank_learn::learn::edits::{ChoiceFate, Decisions, ItemEdit};
-use wavetank_learn::learn::lesson::{ShownLesson, parse, without_solutions};
-use wavetank_learn::learn::stored_progress::StoredProgress;
-use wavetank_sim::sim::Setup;
-use wavetank_sim::timeline::StartState;
+use wavetank_lessons::edits::{ChoiceFate, Decisions, ItemEdit};
+use wavetank_lessons::stored_progress::StoredProgress;
+use wavetank_lessons::{ShownLesson, parse, without_solutions};
+use wavetank_sim::Setup;
+use wavetank_timeline::StartState;
 
 /// Three questions, a task and a last step. Nothing in it reveals an answer.
 const QUIZ: &str = include_str!("../../../../../tests/page/data/quiz.md");

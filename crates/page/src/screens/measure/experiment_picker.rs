@@ -8,7 +8,7 @@ use crate::widgets::fields::{on_submit, value_of};
 use crate::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
 use wavetank_base::i18n::{all, say};
-use wavetank_explore::measure::{Experiment, TrialMetric, preset_names};
+use wavetank_experiments::{Experiment, TrialMetric, preset_names};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

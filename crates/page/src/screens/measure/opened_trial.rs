@@ -10,8 +10,8 @@ use crate::state::store::namespaced_storage::NamespacedStorage;
 use crate::widgets::button::page_button;
 use crate::widgets::notices::report_error;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_explore::measure::{Experiment, TrialRun};
-use wavetank_sim::sim::Setup;
+use wavetank_experiments::{Experiment, TrialRun};
+use wavetank_sim::Setup;
 use yew::prelude::*;
 
 /// The plot from which a trial was opened last, and the setup by which that trial is recognised.

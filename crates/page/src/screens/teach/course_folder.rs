@@ -1,7 +1,7 @@
 //! Tells a course's own files from the students' files that were dropped with them.
 
 use wavetank_grading::{OUTLINE_FILE, has_platform_name};
-use wavetank_learn::learn::edits::DECISIONS_FILE;
+use wavetank_lessons::edits::DECISIONS_FILE;
 
 /// How the names of the saved runs, scripts, pictures, slides and readings in a course end.
 const ATTACHMENT_ENDINGS: [&str; 16] = [

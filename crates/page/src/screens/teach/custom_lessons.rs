@@ -15,7 +15,7 @@ use crate::widgets::localized_html::IntoHtml;
 use crate::widgets::manual_links::manual_link;
 use crate::widgets::share_link_field::{ShareLinkField, ShareLinkStatus};
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::lesson::without_solutions;
+use wavetank_lessons::without_solutions;
 use yew::prelude::*;
 
 /// Lists the custom lessons stored in this browser, and folds away the buttons to open, record and grade lessons.

@@ -10,7 +10,7 @@ use crate::widgets::html_builders::element;
 use std::rc::Rc;
 use wavetank_base::i18n::say;
 use wavetank_grading::{ClassEdit, MarkSheet};
-use wavetank_learn::learn::edits::{ChoiceFate, DECISIONS_FILE, Decision, Wording};
+use wavetank_lessons::edits::{ChoiceFate, DECISIONS_FILE, Decision, Wording};
 use web_sys::File;
 use yew::prelude::*;
 

@@ -26,9 +26,9 @@ use std::rc::Rc;
 use wavetank_base::collections::sort_by_key;
 use wavetank_base::i18n::say;
 use wavetank_grading::SUMMARY_COLUMNS;
-use wavetank_learn::learn::custom_lesson_ids::is_lesson;
-use wavetank_learn::learn::edits::DECISIONS_FILE;
-use wavetank_learn::learn::lesson::TEXT_MAX;
+use wavetank_lessons::TEXT_MAX;
+use wavetank_lessons::custom_lesson_ids::is_lesson;
+use wavetank_lessons::edits::DECISIONS_FILE;
 use web_sys::File;
 use yew::prelude::*;
 

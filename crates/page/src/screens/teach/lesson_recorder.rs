@@ -1,5 +1,5 @@
 //! The lesson recorder: a checklist that guides an author through making a lesson by playing it. The logic is
-//! in `wavetank_learn::learn::lesson_recorder`.
+//! in `wavetank_lessons::lesson_recorder`.
 
 use crate::browser::hooks::clone;
 use crate::jobs::job_manager as work;
@@ -18,9 +18,9 @@ use crate::widgets::fields::value_of;
 use crate::widgets::localized_html::IntoHtml;
 use serde::{Deserialize, Serialize};
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::lesson::unversioned;
-use wavetank_learn::learn::lesson_recorder::{DraftLessonGoal, LessonAuthoringStage, LessonDraft};
-use wavetank_sim::timeline::Recording;
+use wavetank_lessons::lesson_recorder::{DraftLessonGoal, LessonAuthoringStage, LessonDraft};
+use wavetank_lessons::unversioned;
+use wavetank_timeline::Recording;
 use yew::prelude::*;
 
 /// How many of the proposed goals are selected by default.

@@ -29,8 +29,8 @@ use wavetank_guest::live_run::LearnerCodeRunRequest;
 use wavetank_guest::page_jobs::{PageFailureReport, SandboxTestJob, SandboxTestResult};
 use wavetank_guest::{CourseStage, ProgrammingLanguage};
 use wavetank_raft::ServerSet;
-use wavetank_sim::sim::Setup;
-use wavetank_sim::timeline::RunDocument;
+use wavetank_sim::Setup;
+use wavetank_timeline::RunDocument;
 
 /// The size of the live cluster that runs the learner's code.
 pub const SERVERS: u8 = 5;

@@ -4,8 +4,8 @@ use crate::runs::new_run;
 use crate::state::hooks::{use_run_store, use_view};
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::say;
-use wavetank_sim::sim::Setup;
-use wavetank_sim::timeline::StartState;
+use wavetank_sim::Setup;
+use wavetank_timeline::StartState;
 use yew::prelude::*;
 
 /// A button that names the servers which run a learner's code. A click starts a new run with the built-in

@@ -11,7 +11,7 @@ use wavetank_base::i18n::{LocalizedTextArgument, say};
 use wavetank_grading::submitted_servers::normalise_code;
 use wavetank_guest::page_jobs::{PageFailureReport, PagePassReport, SandboxTestProgress, SandboxTestResult};
 use wavetank_guest::{CourseStage, LANGUAGES, ProgrammingLanguage};
-use wavetank_sim::timeline::link;
+use wavetank_timeline::link;
 
 const LANGUAGE: &str = "write.language";
 const STAGE: &str = "write.stage";

@@ -11,7 +11,7 @@ use crate::widgets::html_builders::{element, join, wrap_in_element};
 use crate::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
 use wavetank_base::i18n::{DefaultNameSpelling, LocalizedText, LocalizedTextArgument, say};
-use wavetank_explain::explain::CaptionText;
+use wavetank_explain::sentences::CaptionText;
 use wavetank_guest::page_jobs::{PageFailureReport, PagePassReport, TranscriptLine};
 use wavetank_guest::{CourseStage, LANGUAGES};
 use web_sys::Element;

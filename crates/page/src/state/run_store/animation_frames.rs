@@ -2,7 +2,7 @@
 
 use super::{AnimatedPageLayer, AnimationFrameTiming, NoticeKind, RunStore};
 use wavetank_base::i18n::say;
-use wavetank_sim::timeline::{EVENTS_MAX, RUN_US_MAX};
+use wavetank_timeline::{EVENTS_MAX, RUN_US_MAX};
 
 /// The maximum number of events per frame. The rest wait, so a busy run slows down instead of freezing the
 /// page.

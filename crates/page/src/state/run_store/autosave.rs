@@ -1,7 +1,7 @@
 //! The interface through which the run store saves its run.
 
-use wavetank_sim::sim::Action;
-use wavetank_sim::timeline::{RunDocument, RunTimestamp};
+use wavetank_sim::Action;
+use wavetank_timeline::{RunDocument, RunTimestamp};
 
 /// Who made a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -4,7 +4,7 @@ use super::{AnimatedMovement, RunStore};
 use crate::browser::language::PageLanguage;
 use wavetank_explain::story::{self, CaptionScope, Subject};
 use wavetank_explain::why_questions::RunHeadline;
-use wavetank_sim::timeline::Run;
+use wavetank_timeline::Run;
 
 /// A caption with its subject, or `None` before anything has happened.
 pub(super) type MarkedCaption = Option<(RunHeadline, Subject)>;

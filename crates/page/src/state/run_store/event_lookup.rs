@@ -3,9 +3,9 @@
 use super::RunStore;
 use std::sync::Arc;
 use wavetank_base::i18n::LocalizedText;
-use wavetank_explain::explain::{EventDescriptionContext, EventSentence, sentence};
+use wavetank_explain::sentences::{EventDescriptionContext, EventSentence, sentence};
 use wavetank_explain::why_questions::{QuestionAtEvent, why};
-use wavetank_sim::sim::{Event, EventId};
+use wavetank_sim::{Event, EventId};
 
 impl RunStore {
     /// Returns a past event, if the trace still holds it.

@@ -1,9 +1,7 @@
 //! Tracks which runs and branches the page generated, so that they never evict the user's own.
 
 use super::{RunAuthor, RunStore};
-use wavetank_sim::timeline::{
-    BRANCHES_MAX, BranchId, Caption, Recording, RecordingError, SEMANTICS, Timeline,
-};
+use wavetank_timeline::{BRANCHES_MAX, BranchId, Caption, Recording, RecordingError, SEMANTICS, Timeline};
 
 impl RunStore {
     /// Calls `open`. If it opens another run, that run is attributed to `author`, even if `open` acts in it.
@@ -55,8 +53,8 @@ impl RunStore {
 mod tests {
     use super::*;
     use crate::state::run_store::Autosave;
-    use wavetank_sim::sim::Setup;
-    use wavetank_sim::timeline::StartState;
+    use wavetank_sim::Setup;
+    use wavetank_timeline::StartState;
 
     struct FixedIdAutosaveStub;
 

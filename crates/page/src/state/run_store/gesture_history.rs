@@ -3,7 +3,7 @@
 //! This history is only kept in memory. After a reload there is nothing to redo, and each action is undone by itself.
 
 use std::ops::Range;
-use wavetank_sim::timeline::Timeline;
+use wavetank_timeline::Timeline;
 
 /// How many steps *Redo* can bring back.
 const REDO_MAX: usize = 50;
@@ -68,8 +68,8 @@ impl GestureHistory {
 mod tests {
     use super::*;
     use wavetank_raft::ServerId;
-    use wavetank_sim::sim::{Action, Setup};
-    use wavetank_sim::timeline::{RunDriver, StartState};
+    use wavetank_sim::{Action, Setup};
+    use wavetank_timeline::{RunDriver, StartState};
 
     fn crash_three_servers() -> Timeline {
         let mut timeline = Timeline::new(&Setup::new(3, 1), StartState::Empty).unwrap();

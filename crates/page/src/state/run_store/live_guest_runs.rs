@@ -3,8 +3,8 @@
 use super::RunStore;
 use wavetank_base::i18n::LocalizedText;
 use wavetank_guest::live_run::LearnerCodeRunResult;
-use wavetank_sim::sim::Action;
-use wavetank_sim::timeline::{SeekTarget, StartState, TimedAction, Timeline};
+use wavetank_sim::Action;
+use wavetank_timeline::{SeekTarget, StartState, TimedAction, Timeline};
 
 impl RunStore {
     /// Opens a live run with its guests' first steps. If the recording is invalid, the current run stays

@@ -2,7 +2,7 @@
 
 use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_raft::Configuration;
-use wavetank_sim::sim::{Server, World};
+use wavetank_sim::{Server, World};
 
 /// A server's status in a cluster configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,9 +5,9 @@ use super::{NoticeKind, RunStore};
 use crate::browser::wall_clock::now_ms;
 use crate::labels::{capitalise, truncate_with_ellipsis};
 use wavetank_base::i18n::{LocalizedTextArgument, say};
-use wavetank_explain::explain;
-use wavetank_sim::sim::EventKind;
-use wavetank_sim::timeline::{
+use wavetank_explain::sentences;
+use wavetank_sim::EventKind;
+use wavetank_timeline::{
     BRANCHES_MAX, BranchId, EVENTS_MAX, JumpEventKind, Recording, RecordingError, ReplayMatchStatus,
     RunDocument, SEMANTICS, SeekTarget, Timeline,
 };
@@ -104,9 +104,10 @@ impl RunStore {
         if self.0.divergence_notice.get().is_some() {
             return;
         }
-        if let Some(difference) =
-            explain::describe_replay_status(status, self.with_timeline(|it| it.branch().recorded_semantics()))
-        {
+        if let Some(difference) = sentences::describe_replay_status(
+            status,
+            self.with_timeline(|it| it.branch().recorded_semantics()),
+        ) {
             let id = if self.0.autosave.is_protected() {
                 self.0.notices.add(NoticeKind::Error, say!("run-differs-protected", difference).into())
             } else {
@@ -210,7 +211,7 @@ impl RunStore {
             };
             Some(format!(
                 "{} · {when}",
-                truncate_with_ellipsis(&capitalise(explain::phrase(action)), NAME_MAX)
+                truncate_with_ellipsis(&capitalise(sentences::phrase(action)), NAME_MAX)
             ))
         });
 
@@ -267,8 +268,7 @@ impl RunStore {
     pub fn delete_branch(&self, id: BranchId) {
         let other = self.with_timeline(|timeline| {
             let branch = timeline.find_branch(id)?;
-            let other =
-                timeline.branches().map(wavetank_sim::timeline::Branch::id).find(|other| *other != id);
+            let other = timeline.branches().map(wavetank_timeline::Branch::id).find(|other| *other != id);
             timeline.parent(branch).or(other)
         });
         let Some(other) = other else { return };

@@ -4,7 +4,7 @@ use super::updates::Updates;
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wavetank_base::i18n::LocalizedTextArgument;
-use wavetank_sim::timeline::Run;
+use wavetank_timeline::Run;
 
 /// The most notices that are kept, so that a folder of bad files does not take a click for each.
 const NOTICES_MAX: usize = 8;

@@ -4,7 +4,7 @@ use super::RunStore;
 use super::caption::MarkedCaption;
 use super::reading::Reader;
 use std::rc::Rc;
-use wavetank_sim::timeline::Timeline;
+use wavetank_timeline::Timeline;
 
 impl RunStore {
     /// Paces playback for a caption, until the result is dropped. A lesson passes its step's first event.

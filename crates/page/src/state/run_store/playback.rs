@@ -4,7 +4,7 @@ use super::updates::Updates;
 use super::{SPEED_DEFAULT, SPEED_MAX, SPEED_MIN};
 use std::cell::Cell;
 use std::rc::Rc;
-use wavetank_sim::timeline::SeekTarget;
+use wavetank_timeline::SeekTarget;
 
 /// A seek that may take several frames.
 #[derive(Clone, Copy)]

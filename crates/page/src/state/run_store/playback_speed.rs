@@ -9,11 +9,11 @@
 
 use super::reading::Reader;
 use super::{RunStore, SPEED_DEFAULT, SPEED_MAX};
-use wavetank_explain::explain::can_reach;
+use wavetank_explain::sentences::can_reach;
 use wavetank_raft::quorum::is_quorum;
 use wavetank_raft::{AppendOutcome, MessageBody, RoleName, ServerId};
-use wavetank_sim::sim::{Endpoint, Packet, PacketContent, Server, World};
-use wavetank_sim::timeline::{RunDriver, Timeline};
+use wavetank_sim::{Endpoint, Packet, PacketContent, Server, World};
+use wavetank_timeline::{RunDriver, Timeline};
 
 /// How long a whole timeout takes when it is fast-forwarded, in real microseconds: long enough to see its timer drain.
 const WAIT_US: f64 = 600_000.0;

@@ -8,8 +8,8 @@ use super::reading_time::{SHOWN_MS_MIN, reading_ms, reading_speed};
 use std::rc::{Rc, Weak};
 use wavetank_explain::story::{Importance, Narrator, Round};
 use wavetank_raft::MessageBody;
-use wavetank_sim::sim::{Action, EventKind, Packet, PacketContent, World};
-use wavetank_sim::timeline::{Run, Timeline};
+use wavetank_sim::{Action, EventKind, Packet, PacketContent, World};
+use wavetank_timeline::{Run, Timeline};
 
 /// A caption on the screen.
 #[derive(Clone, Copy)]

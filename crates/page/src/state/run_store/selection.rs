@@ -5,7 +5,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 use wavetank_explain::why_questions::QuestionAtEvent;
 use wavetank_raft::{Index, ServerId};
-use wavetank_sim::sim::{ClientId, EventId, PacketName};
+use wavetank_sim::{ClientId, EventId, PacketName};
 
 /// An item that the details panel can describe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

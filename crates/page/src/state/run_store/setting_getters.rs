@@ -2,8 +2,8 @@
 
 use super::RunStore;
 use wavetank_raft::Rules;
-use wavetank_sim::sim::sites::SiteLayout;
-use wavetank_sim::sim::{PeriodicFaultSchedule, Setup, SimOptions, Workload};
+use wavetank_sim::sites::SiteLayout;
+use wavetank_sim::{PeriodicFaultSchedule, Setup, SimOptions, Workload};
 
 impl RunStore {
     /// The setup with which the run began.

@@ -4,9 +4,9 @@
 use wavetank_explain::layout::sides::groups;
 use wavetank_raft::{RoleName, ServerId, ServerSet};
 use wavetank_sim::kv::Op;
-use wavetank_sim::sim::{Action, ClientId, EventId, Server, World};
-use wavetank_sim::timeline::term_history::RecordedCutLinks;
-use wavetank_sim::timeline::{Run, TermHistory, TimedAction};
+use wavetank_sim::{Action, ClientId, EventId, Server, World};
+use wavetank_timeline::term_history::RecordedCutLinks;
+use wavetank_timeline::{Run, TermHistory, TimedAction};
 
 /// The most actions that are searched for the user's latest requests.
 const LOOK_BACK: usize = 200;
@@ -160,9 +160,9 @@ pub fn list_hosts(run: &Run, history: &TermHistory) -> Vec<ServerId> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wavetank_learn::learn::lesson::scenario::play;
-    use wavetank_sim::sim::Setup;
-    use wavetank_sim::timeline::{SeekTarget, Timeline};
+    use wavetank_scripts::scenario::play;
+    use wavetank_sim::Setup;
+    use wavetank_timeline::{SeekTarget, Timeline};
 
     #[test]
     fn the_first_host_is_on_the_side_used_last_and_at_first_the_old_leader() {

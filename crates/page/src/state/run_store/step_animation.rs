@@ -8,8 +8,8 @@ use super::{RunStore, SPEED_DEFAULT};
 use crate::browser::user_preferences::reduced_motion;
 use std::collections::VecDeque;
 use std::mem::discriminant;
-use wavetank_sim::sim::{Action, Endpoint, PacketName};
-use wavetank_sim::timeline::Run;
+use wavetank_sim::{Action, Endpoint, PacketName};
+use wavetank_timeline::Run;
 
 /// The most actions of one input that are animated. A program that acts faster gets no animation, and pays for no copies.
 const ACTIONS_MAX: usize = 24;
@@ -318,7 +318,7 @@ impl RunStore {
 mod tests {
     use super::*;
     use wavetank_raft::{ServerId, Timer};
-    use wavetank_sim::sim::Setup;
+    use wavetank_sim::Setup;
 
     fn list_terms(run: &Run) -> Vec<u64> {
         run.world().servers().iter().map(|server| server.node.term().0).collect()
@@ -372,7 +372,7 @@ mod tests {
 
     #[test]
     fn a_round_moves_the_messages_of_all_links_together() {
-        use wavetank_learn::learn::what_if::Transcript;
+        use wavetank_scripts::what_if::Transcript;
         let play = |text: &str| Transcript::play(text).unwrap().run;
         for servers in [3, 5, 9] {
             for (before, round) in

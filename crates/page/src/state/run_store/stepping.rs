@@ -4,8 +4,8 @@ use super::step_animation::ShownTime;
 use super::{NoticeKind, RunStore};
 use wavetank_base::i18n::{LocalizedTextArgument, say};
 use wavetank_explain::story::Narrator;
-use wavetank_sim::sim::{Action, EventId, EventKind};
-use wavetank_sim::timeline::{EVENTS_MAX, Run, RunDriver, SeekTarget, Timeline};
+use wavetank_sim::{Action, EventId, EventKind};
+use wavetank_timeline::{EVENTS_MAX, Run, RunDriver, SeekTarget, Timeline};
 
 /// The most events of one step to the next caption.
 const STEP_EVENTS_MAX: u64 = 20_000;
@@ -207,8 +207,8 @@ mod tests {
     use crate::state::run_store::NoAutosave;
     use wavetank_explain::story::story;
     use wavetank_sim::kv::Op;
-    use wavetank_sim::sim::{Action, Setup};
-    use wavetank_sim::timeline::StartState;
+    use wavetank_sim::{Action, Setup};
+    use wavetank_timeline::StartState;
 
     fn caption(run_store: &RunStore) -> String {
         run_store.caption(None).map(|it| it.text).unwrap_or_default()

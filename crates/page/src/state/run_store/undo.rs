@@ -4,7 +4,7 @@ use super::RunStore;
 use super::gesture_history::GestureHistory;
 use super::mode::RunMode;
 use wavetank_base::i18n::say;
-use wavetank_sim::timeline::{BRANCHES_MAX, EVENTS_MAX, SeekTarget, Timeline};
+use wavetank_timeline::{BRANCHES_MAX, EVENTS_MAX, SeekTarget, Timeline};
 
 /// Replaces the current branch with one of the same name that has only its first `kept` actions.
 fn truncate(timeline: &mut Timeline, kept: usize) {

@@ -1,7 +1,7 @@
 //! Decides which of a run's violations pause it, and which one is shown.
 
 use std::cell::Cell;
-use wavetank_sim::check::Violation;
+use wavetank_check::Violation;
 
 #[derive(Default)]
 pub struct ViolationStops {

@@ -2,8 +2,8 @@
 
 use super::RunStore;
 use crate::browser::user_preferences;
-use wavetank_sim::check::Violation;
-use wavetank_sim::timeline::Run;
+use wavetank_check::Violation;
+use wavetank_timeline::Run;
 
 impl RunStore {
     /// Whether the run has an undismissed violation, and is set to pause for one.

@@ -19,11 +19,11 @@ use pace::Pace;
 use std::cell::OnceCell;
 use std::rc::Rc;
 use wavetank_base::i18n::say;
-use wavetank_explain::explain::CaptionText;
+use wavetank_explain::sentences::CaptionText;
 use wavetank_explain::story::Subject;
 use wavetank_raft::{Index, Term};
-use wavetank_sim::sim::Action;
-use wavetank_sim::timeline::{
+use wavetank_sim::Action;
+use wavetank_timeline::{
     Branch, BranchId, Caption, EVENTS_MAX, Recording, RecordingError, RunTimestamp, SeekTarget, Timeline,
 };
 

@@ -2,18 +2,18 @@
 //! Times are in milliseconds, and probabilities in percent.
 
 use std::fmt::Write as _;
+use wavetank_addresses::page_address::PageAddress;
+use wavetank_addresses::url_query;
 use wavetank_base::i18n::say;
 use wavetank_grading::StageRange;
-use wavetank_learn::learn::page_address::PageAddress;
-use wavetank_learn::learn::url_query;
 use wavetank_raft::{Options, Rule};
-use wavetank_sim::sim::options::{rows, short};
-use wavetank_sim::sim::sites::SiteLayout;
-use wavetank_sim::sim::{Setup, SimOptions};
-use wavetank_sim::timeline::StartState;
+use wavetank_sim::options::{rows, short};
+use wavetank_sim::sites::SiteLayout;
+use wavetank_sim::{Setup, SimOptions};
+use wavetank_timeline::StartState;
 
-pub use wavetank_learn::learn::page_address::{QueryParameterError, decode, encode};
-pub use wavetank_learn::learn::url_query::UrlQuery;
+pub use wavetank_addresses::page_address::{QueryParameterError, decode, encode};
+pub use wavetank_addresses::url_query::UrlQuery;
 
 /// Parses a URL query, with or without its `?`, and also checks the editor's stages. The seed defaults to 1.
 #[must_use]
@@ -59,7 +59,7 @@ pub fn print(setup: &Setup, start: &StartState, sites: Option<&SiteLayout>) -> S
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wavetank_sim::sim::Seed;
+    use wavetank_sim::Seed;
 
     #[test]
     fn an_empty_address_is_the_default() {

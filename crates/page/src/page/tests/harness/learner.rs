@@ -16,7 +16,7 @@ use crate::state::store::ChangeSubscription;
 use crate::state::store::namespaced_storage::MemoryStorage;
 use std::ops::Deref;
 use std::rc::Rc;
-use wavetank_learn::learn::progress::CourseProgress;
+use wavetank_lessons::progress::CourseProgress;
 use yew::prelude::*;
 
 /// Long enough for an election and a commit.

@@ -10,7 +10,7 @@ use crate::runs::address_bar;
 use crate::state::page_handle::PageHandle;
 use crate::state::run_store::RunStore;
 use serde_json::Value;
-use wavetank_sim::timeline::RunStateDump;
+use wavetank_timeline::RunStateDump;
 use yew::prelude::*;
 
 pub fn digest(run: &RunStore) -> String {

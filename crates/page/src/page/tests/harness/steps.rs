@@ -11,8 +11,8 @@ use crate::state::run_store::SelectedItem;
 use serde_json::{Value, json};
 use wavetank_js::args;
 use wavetank_raft::ServerId;
-use wavetank_sim::sim::PacketName;
-use wavetank_sim::timeline::SeekTarget;
+use wavetank_sim::PacketName;
+use wavetank_timeline::SeekTarget;
 use yew::prelude::*;
 
 /// Opens an address with the tools, and pauses after this much virtual time.

@@ -8,8 +8,8 @@ use crate::widgets::fields::value_of;
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::say;
 use wavetank_raft::ServerId;
-use wavetank_sim::sim::Action;
-use wavetank_sim::sim::options::number_parsing_and_formatting::{range, range_text};
+use wavetank_sim::Action;
+use wavetank_sim::options::number_parsing_and_formatting::{range, range_text};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]

@@ -4,12 +4,12 @@ use crate::labels::{LabelledValue, line, state_label};
 use crate::panels::membership;
 use crate::state::run_store::RunStore;
 use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, say};
-use wavetank_explain::explain::span;
+use wavetank_explain::sentences::span;
 use wavetank_explain::why_questions::reset_by;
 use wavetank_raft::{CatchUpStatus, ReplicationMode, Role, RoleName, ServerId, Timer, TimerRange};
-use wavetank_sim::sim::guest_values;
-use wavetank_sim::sim::{Endpoint, Server, SimOptions, World};
-use wavetank_sim::timeline::Run;
+use wavetank_sim::guest_values;
+use wavetank_sim::{Endpoint, Server, SimOptions, World};
+use wavetank_timeline::Run;
 
 /// The data that the details panel shows for a server.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,9 +1,9 @@
 //! Reads the tree of branches from the timeline.
 
 use crate::state::run_store::RunStore;
-use wavetank_explain::explain::describe_replay_status;
 use wavetank_explain::layout::term_history::{TermHistoryLayout, VisibleAxisRange};
-use wavetank_sim::timeline::{BranchId, Recording, Timeline};
+use wavetank_explain::sentences::describe_replay_status;
+use wavetank_timeline::{BranchId, Recording, Timeline};
 
 /// One branch in the tree.
 #[derive(Clone, PartialEq)]

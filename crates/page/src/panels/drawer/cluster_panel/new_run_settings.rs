@@ -13,9 +13,9 @@ use crate::widgets::localized_html::IntoHtml;
 use crate::widgets::setting_rows::setting_row;
 use wavetank_base::i18n::{LocalizedText, all, say};
 use wavetank_raft::MAX_SERVERS;
-use wavetank_sim::sim::sites::SiteLayout;
-use wavetank_sim::sim::{Action, Seed, Setup, SimOptions};
-use wavetank_sim::timeline::StartState;
+use wavetank_sim::sites::SiteLayout;
+use wavetank_sim::{Action, Seed, Setup, SimOptions};
+use wavetank_timeline::StartState;
 use yew::prelude::*;
 
 /// What the user has chosen for the next run. `None` and `false` mean the same as in the open one.

@@ -8,9 +8,9 @@ use crate::widgets::html_builders::element;
 use crate::widgets::setting_rows::setting_row;
 use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_raft::Options;
-use wavetank_sim::sim::options::number_parsing_and_formatting::range_text;
-use wavetank_sim::sim::sites::{SITES_MAX, SiteLayout};
-use wavetank_sim::sim::{Action, SimOptions};
+use wavetank_sim::options::number_parsing_and_formatting::range_text;
+use wavetank_sim::sites::{SITES_MAX, SiteLayout};
+use wavetank_sim::{Action, SimOptions};
 use yew::prelude::*;
 
 /// Receives the chosen sites, or the reason why the input was not understood.

@@ -1,10 +1,10 @@
 //! Replays two branches, and reads from them what the comparison shows.
 
 use crate::state::run_store::RunStore;
-use wavetank_explain::explain::{EventDescriptionContext, sentence};
 use wavetank_explain::layout::term_history::{TermHistoryAxisUnit, TermHistoryLayout, VisibleAxisRange};
-use wavetank_sim::timeline::BranchId;
-use wavetank_sim::timeline::compare::{
+use wavetank_explain::sentences::{EventDescriptionContext, sentence};
+use wavetank_timeline::BranchId;
+use wavetank_timeline::compare::{
     FinalStateDifference, FirstRunDifference, PerComparedRun, RunComparer, RunComparison,
 };
 

@@ -4,7 +4,7 @@ use crate::labels::{content_name, entry_term_text, payload_text, state_label, tr
 use crate::state::run_store::RunStore;
 use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, say};
 use wavetank_raft::{Index, ServerId, Timer};
-use wavetank_sim::sim::{Packet, PacketName, Server, World};
+use wavetank_sim::{Packet, PacketName, Server, World};
 
 /// The most messages, and entries of each log, in the table.
 const ROWS_MAX: usize = 60;

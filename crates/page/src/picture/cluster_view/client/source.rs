@@ -8,8 +8,8 @@ use wavetank_base::i18n::say;
 use wavetank_explain::layout::history::is_reported;
 use wavetank_raft::ServerId;
 use wavetank_sim::kv::{KvOutput, Op};
-use wavetank_sim::sim::{Action, Client, ClientId, RequestOutcome};
-use wavetank_sim::timeline::Run;
+use wavetank_sim::{Action, Client, ClientId, RequestOutcome};
+use wavetank_timeline::Run;
 
 /// The most local clients that are drawn. More would leave the servers no room.
 const LOCAL_MAX: usize = 4;

@@ -14,7 +14,7 @@ use crate::state::run_store::SelectedItem;
 use crate::widgets::button::button;
 use crate::widgets::popover;
 use wavetank_base::i18n::say;
-use wavetank_sim::sim::PacketName;
+use wavetank_sim::PacketName;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 

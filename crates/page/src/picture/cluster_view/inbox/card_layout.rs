@@ -4,7 +4,7 @@ use super::card_slots::MessageCardSlot;
 use super::source::MessageCard;
 use crate::picture::geometry::{BezierPath, SvgPoint, TOUCH_TARGET};
 use crate::state::run_store::AnimatedMovement;
-use wavetank_sim::sim::PacketName;
+use wavetank_sim::PacketName;
 
 /// The width of a message counter that also shows a word.
 const WIDE_COUNT: f64 = 84.0;

@@ -150,7 +150,7 @@ mod tests {
     use super::*;
     use crate::picture::area_layout::INBOX_RING;
     use crate::picture::geometry::ClusterLayout;
-    use wavetank_sim::sim::ClientId;
+    use wavetank_sim::ClientId;
 
     #[test]
     fn in_any_ring_that_gets_inboxes_the_slots_are_inside_the_view_and_cover_nothing() {

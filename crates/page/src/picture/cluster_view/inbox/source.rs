@@ -8,8 +8,8 @@ use crate::state::run_store::RunStore;
 use wavetank_base::collections::by_key;
 use wavetank_base::i18n::say;
 use wavetank_raft::{Effect, Index, Input, Message, MessageBody, Node, Role, Term, Unobserved};
-use wavetank_sim::sim::{ClientId, Endpoint, EventId, EventKind, Packet, PacketContent, PacketName, World};
-use wavetank_sim::timeline::Run;
+use wavetank_sim::{ClientId, Endpoint, EventId, EventKind, Packet, PacketContent, PacketName, World};
+use wavetank_timeline::Run;
 
 /// The entry that a request names, for its receiver to compare with its own log.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -221,7 +221,7 @@ fn is_idle(world: &World, message: &Message, hops: u8) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wavetank_learn::learn::lesson::parse;
+    use wavetank_lessons::parse;
 
     fn list_waiting(start: &str) -> Vec<MessageCard> {
         let lesson = parse(&format!("# A\nminutes: 1\n\nA.\n\n```start\n{start}\n```\n")).unwrap();

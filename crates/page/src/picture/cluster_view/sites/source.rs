@@ -4,8 +4,8 @@ use crate::picture::cluster_view::view_model::{SiteLinkView, SiteView};
 use crate::picture::geometry::{ClusterGeometry, ClusterPositions, place_site_frames};
 use crate::state::run_store::SelectedItem;
 use wavetank_raft::ServerSet;
-use wavetank_sim::sim::World;
-use wavetank_sim::sim::sites::SiteLayout;
+use wavetank_sim::World;
+use wavetank_sim::sites::SiteLayout;
 
 pub fn read_sites(
     world: &World,

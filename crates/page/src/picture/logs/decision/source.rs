@@ -8,15 +8,15 @@ use crate::picture::cluster_view::inbox::source::find_new_commit;
 use crate::picture::lesson_display_settings::{HideablePictureLayer, LessonDisplaySettings};
 use crate::picture::logs::view_model::LogCellView;
 use crate::state::run_store::{RunStore, WalkthroughKind};
-use wavetank_explain::explain::majority_overlap::{CountedGroup, GroupCriterion};
-use wavetank_explain::explain::{EventDescriptionContext, SentenceClaim, sentence};
+use wavetank_explain::sentences::majority_overlap::{CountedGroup, GroupCriterion};
+use wavetank_explain::sentences::{EventDescriptionContext, SentenceClaim, sentence};
 use wavetank_explain::story::{find_turning_point, has_deed};
 use wavetank_explain::why_questions::entry_before;
 use wavetank_raft::{
     Entry, Guard, GuardValue, Index, Message, MessageBody, Node, Role, RoleName, Rule, ServerId, ServerSet,
 };
-use wavetank_sim::sim::{Event, EventId, EventKind, PacketContent, World};
-use wavetank_sim::timeline::Run;
+use wavetank_sim::{Event, EventId, EventKind, PacketContent, World};
+use wavetank_timeline::Run;
 
 /// The number of latest events that are searched for a decision.
 const EVENTS_MAX: usize = 200;

@@ -1,7 +1,7 @@
 //! A server's decision, with the values that its rules compared.
 
 use crate::picture::logs::view_model::LogCellView;
-use wavetank_explain::explain::majority_overlap::{CountedGroup, GroupCriterion};
+use wavetank_explain::sentences::majority_overlap::{CountedGroup, GroupCriterion};
 use wavetank_raft::{Index, ServerId, Term};
 
 #[derive(Clone, Debug, PartialEq)]

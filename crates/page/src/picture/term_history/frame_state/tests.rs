@@ -2,8 +2,8 @@
 
 use super::TermHistoryCanvasState;
 use crate::state::run_store::{NoAutosave, RunStore};
-use wavetank_sim::sim::Setup;
-use wavetank_sim::timeline::StartState;
+use wavetank_sim::Setup;
+use wavetank_timeline::StartState;
 
 #[test]
 fn a_short_run_fills_most_of_the_tape_until_the_user_zooms() {

@@ -13,7 +13,7 @@ use crate::widgets::button::page_button;
 use crate::widgets::notices::Notices;
 use crate::widgets::retry::draw_retry;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::markdown::{Block, parse_blocks};
+use wavetank_lessons::markdown::{Block, parse_blocks};
 use yew::prelude::*;
 
 async fn find_row(page: &PageHandle, path: &str) -> Result<CourseIndexEntry, String> {

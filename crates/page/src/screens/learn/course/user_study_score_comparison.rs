@@ -4,7 +4,7 @@
 use crate::screens::learn::state::course_index;
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::progress::CourseProgress;
+use wavetank_lessons::progress::CourseProgress;
 use yew::prelude::*;
 
 /// Each topic with the students' mean result in per cent (dissertation, appendix A). The lessons ask about them in this order, from their

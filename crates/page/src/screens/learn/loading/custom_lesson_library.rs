@@ -7,8 +7,8 @@ use crate::state::store::namespaced_storage::NamespacedStorage;
 use crate::state::store::persisted_value::{Persistable, PersistedValue};
 use serde::{Deserialize, Serialize};
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::custom_lesson_ids::name_of;
-use wavetank_learn::learn::lesson::{TEXT_MAX, parse};
+use wavetank_lessons::custom_lesson_ids::name_of;
+use wavetank_lessons::{TEXT_MAX, parse};
 use web_sys::File;
 
 /// The most bytes of all lessons together, since the journals of runs need room in the same storage.

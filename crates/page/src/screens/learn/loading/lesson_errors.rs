@@ -11,7 +11,7 @@ use crate::widgets::localized_html::IntoHtml;
 use crate::widgets::manual_links::with_manual_links;
 use crate::widgets::retry::draw_retry;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::lesson::describe_slow_check;
+use wavetank_lessons::describe_slow_check;
 use yew::prelude::*;
 
 #[component]

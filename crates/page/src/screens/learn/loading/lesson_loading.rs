@@ -15,15 +15,15 @@ use crate::state::setup::screen_route::{LessonLink, SHARED};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::custom_lesson_ids::{OWN, version_of};
-use wavetank_learn::learn::edits::{DECISIONS_FILE, Decisions};
-use wavetank_learn::learn::lesson::{
+use wavetank_lessons::custom_lesson_ids::{OWN, version_of};
+use wavetank_lessons::edits::{DECISIONS_FILE, Decisions};
+use wavetank_lessons::progress::CourseProgress;
+use wavetank_lessons::released_lessons::list_versions;
+use wavetank_lessons::{
     FewestMoves, GeneratedQuizQuestion, LessonError, ShownLesson, experiment, parse, question, sorting,
     unversioned,
 };
-use wavetank_learn::learn::progress::CourseProgress;
-use wavetank_learn::learn::released_lessons::list_versions;
-use wavetank_sim::timeline::link;
+use wavetank_timeline::link;
 
 /// The prefix of an experiment's name. The file name of its recording follows, or the alias of that.
 pub const LAB: &str = "lab:";

@@ -4,9 +4,9 @@ use crate::browser::fetch;
 use crate::panels::drawer::rule_recordings::is_named;
 use serde::Deserialize;
 use wavetank_base::i18n::say;
+use wavetank_check::Property;
 use wavetank_raft::Rule;
-use wavetank_sim::check::Property;
-use wavetank_sim::timeline::Recording;
+use wavetank_timeline::Recording;
 
 /// An entry of `together/index.json`. A test checks it against the search results.
 #[derive(Clone, Debug, PartialEq, Deserialize)]

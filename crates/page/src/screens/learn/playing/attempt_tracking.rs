@@ -13,8 +13,8 @@ use crate::state::store::namespaced_storage::NamespacedStorage;
 use crate::widgets::notices::report_error;
 use std::rc::Rc;
 use std::sync::Arc;
-use wavetank_learn::learn::progress::{Solution, SubmittedSolution};
-use wavetank_sim::timeline::Recording;
+use wavetank_lessons::progress::{Solution, SubmittedSolution};
+use wavetank_timeline::Recording;
 
 /// The most steps of the run that are examined in one frame.
 const STEPS_MAX: u64 = 4000;

@@ -9,10 +9,10 @@ use crate::state::page_handle::{PageHandle, PerScreenStore};
 use crate::state::run_store::{NoticeKind, RunStore, WalkthroughKind};
 use crate::widgets::notices::report_error;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::learn::lesson::{LessonError, OrderingPuzzle, QuizEvidenceRun};
-use wavetank_learn::learn::progress::RecordedAnswer;
+use wavetank_lessons::progress::RecordedAnswer;
+use wavetank_lessons::{LessonError, OrderingPuzzle, QuizEvidenceRun};
 use wavetank_raft::Rules;
-use wavetank_sim::timeline::{RecordingError, SeekTarget};
+use wavetank_timeline::{RecordingError, SeekTarget};
 
 /// The longest time that showing a predicted event takes, in real seconds.
 const SHOWN_S: f64 = 8.0;

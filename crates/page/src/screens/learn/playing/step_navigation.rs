@@ -14,9 +14,9 @@ use crate::state::page_state::PageDisplayMode;
 use crate::state::setup::screen_route::{LessonLink, ScreenRoute};
 use crate::widgets::notices::report_error;
 use std::rc::Rc;
-use wavetank_learn::learn::lesson::LessonTask;
-use wavetank_learn::learn::progress::LessonProgress;
-use wavetank_sim::timeline::{Recording, SeekTarget};
+use wavetank_lessons::LessonTask;
+use wavetank_lessons::progress::LessonProgress;
+use wavetank_timeline::{Recording, SeekTarget};
 
 /// Opens the lesson that `page` was loading, unless the user has moved on since that handle was made. Without a step, it opens
 /// where it was left.

@@ -3,8 +3,8 @@
 //! **No answer is given or changed after the lesson has revealed it.** A step that would reveal an open
 //! question waits for its answer, and then makes that answer final.
 
-use wavetank_learn::learn::lesson::Lesson;
-use wavetank_learn::learn::progress::{LessonProgress, RecordedAnswer};
+use wavetank_lessons::Lesson;
+use wavetank_lessons::progress::{LessonProgress, RecordedAnswer};
 
 /// A student's progress in the students' copy of a lesson. Steps count from 0, and name their questions.
 #[derive(Clone, Copy)]

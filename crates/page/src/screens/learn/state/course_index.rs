@@ -13,9 +13,9 @@ use serde::Deserialize;
 use std::rc::Rc;
 use wavetank_base::i18n::say;
 use wavetank_guest::CourseStage;
-use wavetank_learn::learn::lesson::unversioned;
-use wavetank_learn::learn::progress::{CourseProgress, LessonProgress};
-use wavetank_learn::learn::released_lessons::list_versions;
+use wavetank_lessons::progress::{CourseProgress, LessonProgress};
+use wavetank_lessons::released_lessons::list_versions;
+use wavetank_lessons::unversioned;
 use yew::prelude::*;
 
 /// The quizzes on the topics of the Raft user study. In a teacher's course they are optional, and not numbered.

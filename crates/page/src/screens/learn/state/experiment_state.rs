@@ -2,7 +2,7 @@
 
 use super::open_lesson_state::OpenLessonState;
 use wavetank_base::i18n::LocalizedText;
-use wavetank_explore::measure::{Experiment, ExperimentResults, ResultFocus};
+use wavetank_experiments::{Experiment, ExperimentResults, ResultFocus};
 
 /// Returns the step before the open one, if the open one shows the same experiment and has no goals.
 fn find_continued_step(open: &OpenLessonState) -> Option<usize> {

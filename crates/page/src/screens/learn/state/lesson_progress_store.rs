@@ -13,10 +13,10 @@ use crate::state::store::StoreRef;
 use crate::state::store::namespaced_storage::NamespacedStorage;
 use crate::state::store::persisted_value::{Persistable, PersistedValue};
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::learn::edits::{AnswerSource, CarriedWork};
-use wavetank_learn::learn::lesson::{HIDDEN, unversioned};
-use wavetank_learn::learn::progress::{CourseProgress, LessonProgress};
-use wavetank_learn::learn::stored_progress::{StoredProgress, without_text_digest};
+use wavetank_lessons::edits::{AnswerSource, CarriedWork};
+use wavetank_lessons::progress::{CourseProgress, LessonProgress};
+use wavetank_lessons::stored_progress::{StoredProgress, without_text_digest};
+use wavetank_lessons::{HIDDEN, unversioned};
 
 impl Persistable for StoredProgress {
     const KEY: &'static str = "lessons";

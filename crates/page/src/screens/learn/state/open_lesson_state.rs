@@ -9,16 +9,16 @@ use std::collections::BTreeMap;
 use std::ops::Deref;
 use std::rc::Rc;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::learn::custom_lesson_ids::OWN;
-use wavetank_learn::learn::edits::{Decisions, ItemEdit};
-use wavetank_learn::learn::lesson::{
+use wavetank_lessons::custom_lesson_ids::OWN;
+use wavetank_lessons::edits::{Decisions, ItemEdit};
+use wavetank_lessons::progress::{LessonProgress, RecordedAnswer};
+use wavetank_lessons::{
     AnswerKind, LabelledGoal, LearnerStuckReason, Lesson, LessonStep, LessonTask, NUMBER_MAX, OrderingPuzzle,
     Paragraph, PredictionQuestion, QuizEvidenceRun, ShownLesson, TaskAttempt, unversioned,
 };
-use wavetank_learn::learn::progress::{LessonProgress, RecordedAnswer};
 use wavetank_raft::Rule;
-use wavetank_sim::sim::Seed;
-use wavetank_sim::timeline::Recording;
+use wavetank_sim::Seed;
+use wavetank_timeline::Recording;
 
 /// The lesson name that opens a newly generated prediction question.
 pub const QUIZ: &str = "quiz";

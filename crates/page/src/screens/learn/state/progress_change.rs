@@ -2,10 +2,10 @@
 
 use super::open_lesson_state::OpenLessonState;
 use std::rc::Rc;
-use wavetank_learn::learn::edits::Decisions;
-use wavetank_learn::learn::lesson::ShownLesson;
-use wavetank_learn::learn::progress::LessonProgress;
-use wavetank_learn::learn::stored_progress::StoredProgress;
+use wavetank_lessons::ShownLesson;
+use wavetank_lessons::edits::Decisions;
+use wavetank_lessons::progress::LessonProgress;
+use wavetank_lessons::stored_progress::StoredProgress;
 
 /// What a learner has just done in a lesson.
 pub struct ProgressChange {

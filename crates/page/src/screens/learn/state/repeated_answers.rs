@@ -3,8 +3,8 @@
 use super::course_index::find_latest_work;
 use crate::state::store::persisted_value::Persistable;
 use serde_json::{Map, Value};
-use wavetank_learn::learn::progress::{CourseProgress, RecordedAnswer};
-use wavetank_learn::learn::released_lessons::list_versions;
+use wavetank_lessons::progress::{CourseProgress, RecordedAnswer};
+use wavetank_lessons::released_lessons::list_versions;
 
 /// Whether the latest answer was right, by lesson and step. It is `null` while a quiz is being taken again.
 #[derive(Default)]

@@ -1,10 +1,10 @@
 //! What a student's work on a returned assignment has earned.
 
 use super::given_answer::ChosenAndCorrectAnswer;
-use wavetank_learn::learn::edits::{CarriedWork, ItemChange};
-use wavetank_learn::learn::grade::{AssignmentGrader, TaskGradingOutcome};
-use wavetank_learn::learn::hand_in::HandInState;
-use wavetank_learn::learn::lesson::{Lesson, LessonError};
+use wavetank_lessons::edits::{CarriedWork, ItemChange};
+use wavetank_lessons::grade::{AssignmentGrader, TaskGradingOutcome};
+use wavetank_lessons::hand_in::HandInState;
+use wavetank_lessons::{Lesson, LessonError};
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum ItemResult {

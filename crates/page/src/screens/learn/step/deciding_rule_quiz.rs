@@ -2,7 +2,7 @@
 
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::figure2::part_of;
+use wavetank_lessons::figure2::part_of;
 use wavetank_raft::Rule;
 use yew::prelude::*;
 

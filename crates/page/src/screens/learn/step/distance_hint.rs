@@ -12,7 +12,7 @@ use crate::state::run_store::RunStore;
 use std::cell::OnceCell;
 use std::rc::Rc;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::learn::lesson::{LearnerStuckReason, Lookahead, all_of};
+use wavetank_lessons::{LearnerStuckReason, Lookahead, all_of};
 use yew::prelude::*;
 
 /// Shows the next hint. After the written ones, it searches from the current moment for the goals that are left.

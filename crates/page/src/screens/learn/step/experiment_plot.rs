@@ -17,8 +17,8 @@ use crate::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
 use std::sync::Arc;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_explore::measure::{ExperimentResults, SweepCoverage, TrialRun};
-use wavetank_learn::learn::progress::{Solution, SubmittedSolution};
+use wavetank_experiments::{ExperimentResults, SweepCoverage, TrialRun};
+use wavetank_lessons::progress::{Solution, SubmittedSolution};
 use yew::prelude::*;
 
 /// Shows the plot, or a time bar and a button back to it while one of its trials plays.

@@ -11,7 +11,7 @@ use crate::widgets::button::page_button;
 use crate::widgets::localized_html::IntoHtml;
 use std::cmp::Ordering;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::lesson::{FewestMoves, LabelledGoal, LearnerStuckReason};
+use wavetank_lessons::{FewestMoves, LabelledGoal, LearnerStuckReason};
 use yew::prelude::*;
 
 /// Draws the goals with their ticks, and any feedback. This stays in view while the step's text scrolls.

@@ -15,8 +15,8 @@ use crate::widgets::button::{button, page_button};
 use crate::widgets::fields::value_of;
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::lesson::LessonButtonOrSlider;
-use wavetank_sim::sim::Action;
+use wavetank_lessons::LessonButtonOrSlider;
+use wavetank_sim::Action;
 use yew::prelude::*;
 
 /// The tools shown for a step that allows everything. The inboxes and the console offer the rest.

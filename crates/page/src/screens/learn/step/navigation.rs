@@ -22,7 +22,7 @@ use crate::widgets::frame::{
 };
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::learn::lesson::{AnswerKind, LessonButtonOrSlider};
+use wavetank_lessons::{AnswerKind, LessonButtonOrSlider};
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 

@@ -11,7 +11,7 @@ use crate::widgets::fields::on_submit;
 use crate::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_learn::learn::lesson::{OrderingPuzzle, OrderingPuzzleVerdict};
+use wavetank_lessons::{OrderingPuzzle, OrderingPuzzleVerdict};
 use yew::prelude::*;
 
 /// The element id of the form, which the main button submits.

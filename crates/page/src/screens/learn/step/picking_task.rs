@@ -4,8 +4,8 @@ use crate::browser::scrolling::ScrollIntoView;
 use crate::screens::learn::state::open_lesson_state::OpenLessonState;
 use crate::screens::learn::text::prose::{draw_step_blocks, draw_text};
 use wavetank_base::i18n::LocalizedText;
-use wavetank_learn::learn::lesson::InlineSpan;
-use wavetank_learn::learn::markdown::Block;
+use wavetank_lessons::InlineSpan;
+use wavetank_lessons::markdown::Block;
 use yew::prelude::*;
 
 /// Draws the step's text, with the conclusion in place of the emphasised instruction at its end.

@@ -18,7 +18,7 @@ use crate::widgets::button::page_button;
 use crate::widgets::fields::{on_submit, value_of};
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::lesson::{AnswerChoice, AnswerKind, NUMBER_MAX, PredictionQuestion};
+use wavetank_lessons::{AnswerChoice, AnswerKind, NUMBER_MAX, PredictionQuestion};
 use yew::prelude::*;
 
 /// The question, its answers, and afterwards the explanation. `watching` is whether the predicted event is still being shown.

@@ -5,7 +5,7 @@ use crate::picture::shown_moment::use_shown_moment;
 use crate::screens::learn::source;
 use crate::state::hooks::use_run_store;
 use std::rc::Rc;
-use wavetank_learn::learn::lesson::{InlineSpan, LessonStep};
+use wavetank_lessons::{InlineSpan, LessonStep};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]

@@ -23,8 +23,8 @@ use crate::widgets::button::page_button;
 use crate::widgets::localized_html::IntoHtml;
 use std::rc::Rc;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::hand_in::HandInState;
-use wavetank_learn::learn::progress::CourseProgress;
+use wavetank_lessons::hand_in::HandInState;
+use wavetank_lessons::progress::CourseProgress;
 use yew::prelude::*;
 
 #[component]

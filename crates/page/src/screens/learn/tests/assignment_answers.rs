@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::screens::learn::state::assignment::AssignmentItem::{Question, Task};
-use wavetank_learn::learn::grade::AssignmentGrader;
+use wavetank_lessons::grade::AssignmentGrader;
 
 const START: &str = "```start\nservers 3\nmanual\n```\n";
 const ASK: &str = "ask: Which?\n- [x] This\n- [ ] That\nbecause: So.\n";

@@ -9,11 +9,11 @@ use crate::state::page_handle::PerScreenStore;
 use crate::state::store::namespaced_storage::{MemoryStorage, NamespacedStorage};
 use std::fs::read_to_string;
 use std::rc::Rc;
+use wavetank_game::GameProgress;
 use wavetank_guest::CourseStage;
-use wavetank_learn::learn::game::GameProgress;
-use wavetank_learn::learn::lesson::parse;
-use wavetank_learn::learn::progress::{LessonProgress, RecordedAnswer};
-use wavetank_learn::learn::released_lessons::list_versions;
+use wavetank_lessons::parse;
+use wavetank_lessons::progress::{LessonProgress, RecordedAnswer};
+use wavetank_lessons::released_lessons::list_versions;
 
 /// Rows without `assignment` are as earlier releases published them.
 const TEACHERS_INDEX: &str = r#"[

@@ -3,7 +3,7 @@
 use super::*;
 use crate::screens::learn::state::returned_work::ItemResult;
 use wavetank_grading::GradeReportFormat;
-use wavetank_learn::learn::progress::{Solution, SubmittedSolution};
+use wavetank_lessons::progress::{Solution, SubmittedSolution};
 
 const RIGHT: &str = "- [x] The terms of the last entries\n";
 const WRONG: &str = "- [ ] The length of the logs\n";
@@ -406,7 +406,7 @@ fn pasting_the_votes_that_the_checker_suggests_changes_no_mark() {
 
     let after = before.replace("S2:F3 /", "S2:F3 v1 /");
     assert!(
-        wavetank_learn::learn::lesson::check_lesson(&before, true, &mut |_| ()).warnings[0]
+        wavetank_lessons::check_lesson(&before, true, &mut |_| ()).warnings[0]
             .to_string()
             .contains("S2:F3 v1 /")
     );

@@ -6,8 +6,8 @@ use crate::screens::learn::playing::{attempt_tracking, scripted_run_playback, st
 use crate::screens::learn::state::open_lesson_state::REVIEW;
 use std::collections::BTreeSet;
 use std::rc::Rc;
-use wavetank_learn::learn::lesson::parse;
-use wavetank_sim::sim::{Action, Seed};
+use wavetank_lessons::parse;
+use wavetank_sim::{Action, Seed};
 
 fn read(name: &str) -> String {
     std::fs::read_to_string(format!("../../static/lessons/en/{name}.md")).unwrap()

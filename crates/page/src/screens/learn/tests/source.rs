@@ -5,11 +5,11 @@ use crate::commands::{self, RequestRoute};
 use crate::screens::learn::playing::attempt_tracking;
 use crate::screens::learn::source;
 use crate::screens::learn::state::lesson_progress_store;
-use wavetank_learn::learn::lesson::{LessonButtonOrSlider, LessonScript, parse};
-use wavetank_learn::learn::progress::{Solution, SubmittedSolution};
+use wavetank_lessons::progress::{Solution, SubmittedSolution};
+use wavetank_lessons::{LessonButtonOrSlider, LessonScript, parse};
 use wavetank_sim::kv::Op;
-use wavetank_sim::sim::{Action, ClientId};
-use wavetank_sim::timeline::Run;
+use wavetank_sim::{Action, ClientId};
+use wavetank_timeline::Run;
 
 /// Long enough for a client to get its answer.
 const PAUSE_US: u64 = 60_000;

@@ -12,9 +12,9 @@ use crate::state::hooks::{use_page, use_run_store, use_view_of};
 use crate::state::page_state::PageDisplayMode;
 use crate::widgets::manual_links::link_in_new_tab;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::lesson::{InlineReferenceTarget, InlineSpan, Paragraph};
-pub use wavetank_learn::learn::markdown::to_plain_text;
-use wavetank_learn::learn::markdown::{Block, ColumnAlignment, LinkTarget};
+pub use wavetank_lessons::markdown::to_plain_text;
+use wavetank_lessons::markdown::{Block, ColumnAlignment, LinkTarget};
+use wavetank_lessons::{InlineReferenceTarget, InlineSpan, Paragraph};
 use yew::prelude::*;
 
 /// Draws a paragraph of the open lesson.

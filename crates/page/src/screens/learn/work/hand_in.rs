@@ -20,9 +20,9 @@ use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::collections::sort;
 use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_guest::{CourseStage, LANGUAGES};
-use wavetank_learn::learn::lesson::unversioned;
-use wavetank_learn::learn::progress::RECORD_MAX;
-use wavetank_learn::learn::stored_progress::{STUDENT_MAX, StoredProgress};
+use wavetank_lessons::progress::RECORD_MAX;
+use wavetank_lessons::stored_progress::{STUDENT_MAX, StoredProgress};
+use wavetank_lessons::unversioned;
 use yew::prelude::*;
 
 /// The id of the form that asks for the student's name.

@@ -4,8 +4,8 @@ use crate::screens::learn::state::returned_work::{ItemResult, ReturnedItem, Retu
 use crate::screens::learn::text::prose::to_plain_text;
 use crate::widgets::localized_html::IntoHtml;
 use wavetank_base::i18n::say;
-use wavetank_learn::learn::hand_in::HandInState;
-use wavetank_learn::learn::lesson::Lesson;
+use wavetank_lessons::Lesson;
+use wavetank_lessons::hand_in::HandInState;
 use yew::prelude::*;
 
 impl ReturnedWork {

@@ -7,8 +7,8 @@ use crate::state::page_handle::PageHandle;
 use crate::state::store::persisted_value::Persistable;
 use wavetank_base::i18n::say;
 use wavetank_grading::submitted_servers::LANGUAGES;
-use wavetank_learn::learn::progress::LessonProgress;
-use wavetank_learn::learn::stored_progress::StoredProgress;
+use wavetank_lessons::progress::LessonProgress;
+use wavetank_lessons::stored_progress::StoredProgress;
 
 /// The name or ID that a student has given, or an empty text.
 pub fn given_name(page: &PageHandle, student: usize) -> String {

@@ -7,8 +7,8 @@ use crate::state::run_store::NoAutosave;
 use crate::state::run_store::walkthrough::CaptionedWalkthroughState;
 use wavetank_raft::{ReadMode, TimerRange};
 use wavetank_sim::kv::Op;
-use wavetank_sim::sim::{Action, ScheduledFaultKind, Setup, Workload};
-use wavetank_sim::timeline::{SeekTarget, StartState};
+use wavetank_sim::{Action, ScheduledFaultKind, Setup, Workload};
+use wavetank_timeline::{SeekTarget, StartState};
 
 const FRAME_MS: f64 = 1000.0 / 60.0;
 

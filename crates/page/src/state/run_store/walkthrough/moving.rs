@@ -4,7 +4,7 @@ use super::numbering::Place;
 use crate::state::run_store::RunStore;
 use crate::state::run_store::step_animation::ShownTime;
 use std::rc::Rc;
-use wavetank_sim::timeline::SeekTarget;
+use wavetank_timeline::SeekTarget;
 
 impl RunStore {
     /// Shows the moment after that many steps. The narrator's last step leads to the end of the run.

@@ -2,7 +2,7 @@
 
 use super::steps::{list_action_ends, list_captions};
 use crate::state::run_store::RunStore;
-use wavetank_sim::timeline::BranchId;
+use wavetank_timeline::BranchId;
 
 /// What `step=N`, `next-step` and `previous-step` count in a walkthrough.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -5,8 +5,8 @@ use super::Step;
 use crate::state::run_store::reading_time::{reading_ms, reading_speed};
 use crate::state::run_store::{RunStore, SPEED_MAX};
 use wavetank_explain::story::Importance;
-use wavetank_sim::sim::Action;
-use wavetank_sim::timeline::Timeline;
+use wavetank_sim::Action;
+use wavetank_timeline::Timeline;
 
 /// How long a step in manual mode is shown if it gets no time for reading, in real milliseconds.
 const STEP_MS: f64 = 900.0;

@@ -3,11 +3,13 @@
 use crate::state::run_store::{NoticeKind, RunStore, SelectedItem};
 use std::sync::Arc;
 use wavetank_base::i18n::say;
-use wavetank_explain::explain::{CaptionText, EventDescriptionContext, describe_guard, rules_off, sentence};
+use wavetank_check::Violation;
+use wavetank_explain::sentences::{
+    CaptionText, EventDescriptionContext, describe_guard, rules_off, sentence,
+};
 use wavetank_raft::Rules;
-use wavetank_sim::check::Violation;
-use wavetank_sim::sim::{Event, EventId};
-use wavetank_sim::timeline::{EVENTS_MAX, RecordingError, ReplayCursor};
+use wavetank_sim::{Event, EventId};
+use wavetank_timeline::{EVENTS_MAX, RecordingError, ReplayCursor};
 
 /// How many steps before a violation are replayed.
 const LAST_STEPS: usize = 10;

@@ -12,10 +12,10 @@ use draft::RoundDraft;
 use history::EditHistory;
 use std::rc::Rc;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_explain::explain::CaptionText;
-use wavetank_learn::learn::what_if::{LineStatus, ScriptLine, ScriptOutlook, Transcript, editing, moves};
-use wavetank_sim::sim::Action;
-use wavetank_sim::timeline::{BranchId, EVENTS_MAX, RunDocument, Timeline};
+use wavetank_explain::sentences::CaptionText;
+use wavetank_scripts::what_if::{LineStatus, ScriptLine, ScriptOutlook, Transcript, editing, moves};
+use wavetank_sim::Action;
+use wavetank_timeline::{BranchId, EVENTS_MAX, RunDocument, Timeline};
 
 /// A script with what came of it.
 pub struct PlayedScript {

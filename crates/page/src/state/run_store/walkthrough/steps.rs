@@ -5,11 +5,11 @@
 
 use crate::state::run_store::caption::MarkedCaption;
 use crate::state::run_store::stepping::{QUIET_EVENTS, find_stop};
-use wavetank_explain::explain::CaptionText;
+use wavetank_explain::sentences::CaptionText;
 use wavetank_explain::story::{self, CaptionScope, Narrator, Subject};
 use wavetank_explain::why_questions::RunHeadline;
-use wavetank_sim::sim::{Action, EventId};
-use wavetank_sim::timeline::{Branch, BranchId, Recording, ReplayCursor, Run, Timeline};
+use wavetank_sim::{Action, EventId};
+use wavetank_timeline::{Branch, BranchId, Recording, ReplayCursor, Run, Timeline};
 
 /// The most steps that are shown one by one. Violations and the end of the run follow them.
 const STEPS_MAX: usize = 300;

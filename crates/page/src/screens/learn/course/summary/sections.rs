@@ -2,7 +2,7 @@
 
 use crate::browser::fetch;
 use crate::browser::language::{ENGLISH, PageLanguage};
-use wavetank_learn::learn::markdown::{self, Block};
+use wavetank_lessons::markdown::{self, Block};
 
 /// A heading, and the text up to the next one.
 pub struct SummarySection {

@@ -1,7 +1,6 @@
 //! Plays the run that the sheet's proof is drawn from.
 
 use crate::picture::proof::{self, ProofView};
-use wavetank_learn::learn::lesson;
 
 const EXAMPLE: &str = "# Proof
 format: 3
@@ -21,5 +20,5 @@ elect S3 by S2
 ";
 
 pub fn read_example() -> Option<ProofView> {
-    proof::source::of_last_commit(&lesson::parse(EXAMPLE).ok()?.opening(0).ok()?)
+    proof::source::of_last_commit(&wavetank_lessons::parse(EXAMPLE).ok()?.opening(0).ok()?)
 }

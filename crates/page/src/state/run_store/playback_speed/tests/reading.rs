@@ -2,7 +2,7 @@
 
 use super::*;
 use wavetank_explain::story::{Importance, Narrator};
-use wavetank_sim::timeline::{Recording, Run};
+use wavetank_timeline::{Recording, Run};
 
 /// The finished lines of the run's story.
 fn list_lines(run_store: &RunStore) -> Vec<(String, Importance)> {

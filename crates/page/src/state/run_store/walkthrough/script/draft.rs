@@ -1,8 +1,8 @@
 //! The round for which the user is tapping servers.
 
 use crate::state::run_store::{RunStore, SelectedItem};
-use wavetank_learn::learn::what_if::moves;
 use wavetank_raft::{Index, ServerId, ServerSet};
+use wavetank_scripts::what_if::moves;
 
 /// A round for which the user is choosing the servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,7 +6,7 @@ use crate::browser::language::PageLanguage;
 use crate::state::run_store::step_animation::ShownTime;
 use crate::state::run_store::{NoticeKind, RunAuthor, RunStore};
 use wavetank_base::i18n::LocalizedText;
-use wavetank_learn::learn::what_if::{Transcript, editing};
+use wavetank_scripts::what_if::{Transcript, editing};
 
 impl RunStore {
     /// Replaces the run with that of another version of the script.

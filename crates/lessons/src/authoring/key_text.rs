@@ -1,0 +1,97 @@
+//! Describes what a lesson does in the simulator, so that its author can compare that with what was meant.
+
+use super::playable_steps::list_playable_steps;
+use crate::experiment_cache::ExperimentResultsCache;
+use crate::line_roles::StepPart;
+use crate::markdown::to_plain_text;
+use crate::parser::ParsedLesson;
+use crate::{AnswerKind, Lesson};
+use wavetank_base::i18n::say;
+use wavetank_timeline::Run;
+
+/// Lists each question with its right answers, and each task. Steps have their numbers on the screen.
+pub(crate) fn describe_key(lesson: &Lesson, cache: &mut ExperimentResultsCache) -> String {
+    if lesson.is_assignment {
+        return String::new();
+    }
+
+    let mut lines = Vec::new();
+    for at in list_playable_steps(lesson) {
+        lines.extend(describe_question(lesson, at, cache).unwrap_or_default());
+
+        let goals: Vec<String> =
+            lesson.steps[at].goals.iter().map(|goal| to_plain_text(&goal.text)).collect();
+        if !goals.is_empty() {
+            let points = lesson.steps[at].goal_points.unwrap_or(1);
+            lines.push(
+                say!("key-item", step = lesson.position_of(at), task = true, points, text = goals.join("; "))
+                    .into(),
+            );
+        }
+    }
+    lines.iter().map(|line| format!("  {line}\n")).collect()
+}
+
+fn describe_question(lesson: &Lesson, at: usize, cache: &mut ExperimentResultsCache) -> Option<Vec<String>> {
+    let step = &lesson.steps[at];
+    let question = step.question.as_ref()?;
+    if !step.is_intact(StepPart::Question) {
+        return None;
+    }
+    let mut run = lesson.opening(at).ok()?;
+    step.play_predicted_event(&mut run).ok()?;
+
+    let points = question.points.unwrap_or(1);
+    let text = to_plain_text(&question.text);
+    let mut lines = vec![say!("key-item", step = lesson.position_of(at), task = false, points, text).into()];
+    if matches!(question.kind, AnswerKind::Number(_)) {
+        lines.extend(lesson.accepted(at, &run).iter().map(|number| format!("  = {number}")));
+    }
+
+    let right = question.right_choices(&run);
+    for (number, choice) in question.choices.iter().enumerate() {
+        let mark = if right.contains(&number) { 'x' } else { ' ' };
+        let measured = step.scene.measure.as_ref().and_then(|it| it.measure_answer(choice.line, cache)?.ok());
+        let values = measured
+            .map(|(holds, values)| format!(" {}", say!("key-measured", holds, values)))
+            .unwrap_or_default();
+        lines.push(format!("  [{mark}] {}{values}", to_plain_text(&choice.text)));
+    }
+    Some(lines)
+}
+
+/// Lists the cluster's state in each step: as it opens, after the predicted event, and after each way.
+#[must_use]
+pub fn describe_states(text: &str) -> String {
+    let Ok(ParsedLesson { lesson, .. }) = ParsedLesson::of(text) else { return String::new() };
+    let playable = list_playable_steps(&lesson);
+    let mut lines = String::new();
+    for (position, at) in (1_usize..).zip(lesson.reading_order()).filter(|(_, at)| playable.contains(at)) {
+        if lesson.steps[at].scene.measure.is_some() {
+            continue;
+        }
+        let step = &lesson.steps[at];
+        let drawn = lesson.steps[at].scene.majorities.as_ref().map(|block| block.create_run());
+        // What can't be played is among the lesson's errors. The state shows how far it got.
+        let Ok(mut run) = drawn.unwrap_or_else(|| lesson.opening(at)) else { continue };
+        let mut tell = |moment: &str, run: &Run| {
+            let ms = (run.world().now_us() / 1000).to_string();
+            lines +=
+                &format!("  {}\n", say!("key-state", step = position, moment, state = run.shorthand(), ms));
+        };
+
+        tell("opens", &run);
+        if step.question.as_ref().is_some_and(|question| question.then.is_some()) {
+            let _ = step.play_predicted_event(&mut run);
+            tell("predicted", &run);
+        }
+        for (moment, ways) in [("solution", &step.solutions), ("wrong", &step.wrong_ways)] {
+            for way in ways {
+                let mut run = run.clone();
+                let _ = way.perform(&mut run);
+                tell(moment, &run);
+            }
+        }
+    }
+    lines
+}
