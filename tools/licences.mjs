@@ -78,7 +78,7 @@ function listSiteAssets() {
 }
 
 const PRODUCTS = new Map([
-  // This feature includes `judge`, so it covers all modules of the site.
+  // The page uses every crate that its workers do, so this covers all modules of the site.
   ["site", () => formatNotices("Licences of the software in this site.", [...listRust(WASM, "external-catalog"), ...listSiteAssets()])],
   ["package", () => formatNotices("Licences of the software in this package. For its page, see page/LICENSES.txt.", [...listRust(WASM, "npm"), ...listProgramLibraries()])],
   ["program", () => formatNotices("Licences of the software in this program.", listRust(hostTarget(), "default"))],

@@ -48,7 +48,7 @@ fn all() -> TaskResult {
 }
 
 fn native() -> TaskResult {
-    run(cargo().args(["run", "--release", "--features", "bench", "--bin", "bench"]))
+    run(cargo().args(["run", "--release", "--package", "wavetank-bench"]))
 }
 
 fn page() -> TaskResult {

@@ -53,10 +53,13 @@ fn the_site_and_the_package_share_an_engine_without_words() {
     );
 
     let html = repo_files::read("index.html").unwrap();
-    let modules = Vec::from_iter(html.split("data-cargo-features=\"").skip(1));
-    assert_eq!(modules.len(), html.matches("rel=\"rust\"").count());
-    for rest in modules {
-        let build = ["--features", rest.split('"').next().unwrap()];
+    let modules = Vec::from_iter(html.lines().filter(|line| line.contains("rel=\"rust\"")));
+    assert_eq!(modules.len(), 4);
+    for line in modules {
+        let read = |name: &str| line.split_once(&format!(" {name}=\""))?.1.split('"').next();
+        let features = read("data-cargo-features").unwrap();
+        let manifest = read("href").map_or("wavetank", |_| "wavetank-workers");
+        let build = ["--package", manifest, "--features", features];
         assert_same(&package, &list_for_wasm(&build), &build);
     }
 }

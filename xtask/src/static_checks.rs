@@ -131,7 +131,7 @@ fn clippy_native() -> TaskResult {
     // `--all-targets` leaves the slow programs out, even if they are named beside it.
     [&["--all-targets"][..], &crate::testing::SLOW_PROGRAMS].into_iter().try_for_each(|targets| {
         let mut clippy = cargo();
-        clippy.args(["clippy", "--workspace", "--features", "bench,cli,page,npm"]).args(targets);
+        clippy.args(["clippy", "--workspace", "--features", "cli,page,npm,jobs,judge"]).args(targets);
         run(clippy.args(["--", "-D", "warnings"]))
     })
 }
@@ -143,7 +143,7 @@ fn clippy_wasm() -> TaskResult {
     clippy.args([
         "clippy",
         "--features",
-        "page,npm",
+        "page,npm,jobs,judge",
         "--target",
         setup::WASM,
         "--lib",

@@ -51,7 +51,7 @@ pub enum JobUpdate {
     Marked(Box<MarkSheet>),
     /// The assignments of a course.
     Assignments(Vec<AssignmentName>),
-    /// The outcomes of a batch, from `src/bin/trials.rs`. The worker waits for the next batch.
+    /// The outcomes of a batch, from `crates/workers/src/bin/trials.rs`. The worker waits for the next batch.
     Measured(Vec<TrialOutcome>),
     /// The job failed, with this message.
     Failed(String),

@@ -1,4 +1,4 @@
-//! Both ends of the web worker, which loads the module of jobs (`src/bin/jobs.rs`) or that of trials. Jobs and
+//! Both ends of the web worker, which loads the module of jobs (`crates/workers/src/bin/jobs.rs`) or that of trials. Jobs and
 //! updates are sent as JSON.
 
 use super::job_runner::{self, WorkerJob};
