@@ -8,9 +8,9 @@ use wavetank::raft::{Rule, Rules};
 use wavetank::timeline::{Recording, Run};
 
 /// The recorded fault runs that `tests/locale/digests.rs` checks natively.
-const STORMS: &str = include_str!("../golden/storms.txt");
+const STORMS: &str = include_str!("../data/golden/storms.txt");
 /// The recording that `tests/it/sim/runs.rs` makes and compares natively.
-const RUN: &str = include_str!("../golden/run.json");
+const RUN: &str = include_str!("../data/golden/run.json");
 
 #[wasm_bindgen_test]
 fn every_golden_fault_run_has_the_same_digest_as_natively() {

@@ -82,8 +82,8 @@ fn an_assignment_with_an_error_is_refused_with_its_line() {
 
 #[test]
 fn the_csv_of_a_lesson_has_the_points() {
-    let work = file("tests/foreign/made/teacher/week1-done.json");
-    let lesson = file("tests/foreign/made/teacher/week1.md");
+    let work = file("tests/data/foreign/made/teacher/week1-done.json");
+    let lesson = file("tests/data/foreign/made/teacher/week1.md");
     let [csv, json] = ["csv", "json"]
         .map(|format| wavetank(&["grade", &work, "--assignment", &lesson, "--format", format]).out);
     let points = &json.parse::<serde_json::Value>().unwrap()["files"][0]["points"];

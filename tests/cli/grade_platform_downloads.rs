@@ -10,7 +10,7 @@ use wavetank::learn::lesson::parse;
 use wavetank::learn::stored_progress::StoredProgress;
 
 pub(super) fn typed(name: &str) -> String {
-    fs::read_to_string(file(&format!("tests/foreign/made/typed/{name}"))).unwrap()
+    fs::read_to_string(file(&format!("tests/data/foreign/made/typed/{name}"))).unwrap()
 }
 
 pub(super) fn write(folder: &Path, name: &str, bytes: impl AsRef<[u8]>) -> String {
@@ -21,7 +21,7 @@ pub(super) fn write(folder: &Path, name: &str, bytes: impl AsRef<[u8]>) -> Strin
 }
 
 fn grade(input: &str, more: &[&str]) -> CommandOutput {
-    wavetank(&[&["grade", input, "--assignment", &file("tests/foreign/made/typed/week5.md")], more].concat())
+    wavetank(&[&["grade", input, "--assignment", &file("tests/data/foreign/made/typed/week5.md")], more].concat())
 }
 
 pub(super) fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
@@ -200,7 +200,7 @@ fn a_file_without_its_digest_is_noted_and_the_students_copy_grades_nothing() {
     let bare = write(&folder, "bare.json", format!("{{{}", export.split_once(',').unwrap().1));
     assert!(grade(&bare, &[]).out.contains("the file's digest is missing"));
     let copy =
-        wavetank(&["lesson", "export", &file("tests/foreign/made/typed/week5.md"), "--no-solutions"]).out;
+        wavetank(&["lesson", "export", &file("tests/data/foreign/made/typed/week5.md"), "--no-solutions"]).out;
     let output = wavetank(&["grade", &bare, "--assignment", &write(&folder, "copy.md", copy)]);
     assert!(output.code == 2 && output.err.contains("students' copy"), "{}", output.err);
 }

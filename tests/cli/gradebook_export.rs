@@ -9,7 +9,7 @@ use wavetank::learn::custom_lesson_ids::{name_of, version_of};
 use wavetank::learn::lesson::{parse, without_solutions};
 
 fn teacher(name: &str) -> String {
-    file(&format!("tests/foreign/made/teacher/{name}"))
+    file(&format!("tests/data/foreign/made/teacher/{name}"))
 }
 
 /// For each row, the right answers or else its notes.
@@ -107,7 +107,7 @@ fn marks_go_back_to_canvas_and_moodle_and_whoever_is_left_out_is_named() {
             "grade",
             &class,
             "--assignment",
-            &file("tests/foreign/made/typed/week5.md"),
+            &file("tests/data/foreign/made/typed/week5.md"),
             "--format",
             format,
         ])

@@ -35,7 +35,7 @@ fn every_command_is_in_a_group_and_is_completed() {
 fn every_help_is_wrapped_and_its_examples_run() {
     let folder = create_inputs("examples");
     fs::create_dir(folder.join("logs")).unwrap();
-    fs::copy(file("tests/foreign/ovsdb/replaced/a.db"), folder.join("logs/a.db")).unwrap();
+    fs::copy(file("tests/data/foreign/ovsdb/replaced/a.db"), folder.join("logs/a.db")).unwrap();
     let mut names: Vec<String> =
         list_commands(&expect_exit(&["--help"], 0)).into_iter().map(String::from).collect();
     names.extend(

@@ -6,7 +6,7 @@ use std::fs;
 use wavetank::timeline::{ReplayMatchStatus, RunDocument};
 
 fn made(name: &str) -> String {
-    file(&format!("tests/foreign/made/{name}"))
+    file(&format!("tests/data/foreign/made/{name}"))
 }
 
 fn json(arguments: &[&str], code: i32) -> Value {
@@ -89,7 +89,7 @@ fn reading_nothing_is_never_a_pass() {
 
 #[test]
 fn a_folder_is_read_and_its_other_files_are_named() {
-    let output = wavetank(&["open", &file("tests/foreign/nomad-1.11.3")]);
+    let output = wavetank(&["open", &file("tests/data/foreign/nomad-1.11.3")]);
     assert!(
         output.code == 0 && output.err.contains("left out") && output.err.contains("status.tsv"),
         "{}",

@@ -49,7 +49,7 @@ fn files_that_cannot_be_read_are_named_and_the_others_are_still_checked() {
 /// tests/npm/lesson.test.mjs holds the package to the same file.
 #[test]
 fn the_commands_print_what_those_of_the_package_do() {
-    for case in include_str!("../golden/lesson_commands.txt").split("$ ").skip(1) {
+    for case in include_str!("../data/golden/lesson_commands.txt").split("$ ").skip(1) {
         let (line, expected) = case.split_once('\n').unwrap();
         let (command, code) = line.split_once(" → ").unwrap();
         assert_eq!(expect_exit(&Vec::from_iter(command.split(' ')), code.parse().unwrap()), expected);

@@ -59,7 +59,7 @@ fn file(name: &str) -> String {
     format!("{}/{name}", env!("CARGO_MANIFEST_DIR"))
 }
 
-const HOLDS: &str = "tests/golden/run.json";
+const HOLDS: &str = "tests/data/golden/run.json";
 const BROKEN: &str = "static/broken/oneVotePerTerm.json";
 
 fn command(arguments: &[&str]) -> Command {

@@ -12,7 +12,7 @@ const VARY: [&str; 4] = ["--vary", "election=150-150,150-300", "--trials", "40"]
 /// `tests/page/measure.test.mjs` compares the page's result with the same file.
 #[test]
 fn every_value_is_the_same_on_any_number_of_threads() {
-    let path = file("tests/golden/measure.csv");
+    let path = file("tests/data/golden/measure.csv");
     for threads in ["1", "2", "7"] {
         let CommandOutput { code, out, err } = wavetank(
             &[
@@ -106,7 +106,7 @@ fn times_take_units_and_bare_numbers_are_milliseconds() {
 
 #[test]
 fn checking_a_slow_lesson_says_so_before_its_trials() {
-    let path = file("tests/slow_lesson.md");
+    let path = file("tests/data/slow_lesson.md");
     let mut command = Command::new(env!("CARGO_BIN_EXE_wavetank"));
     let mut child = command.args(["lesson", "check"]).arg(&path).stderr(Stdio::piped()).spawn().unwrap();
     let first_line = BufReader::new(child.stderr.take().unwrap()).lines().next();

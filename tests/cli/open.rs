@@ -7,7 +7,7 @@ use std::fs;
 /// Opens an OVSDB cluster with that file for its second server.
 fn open(second: &str, options: &[&str], code: i32) -> String {
     let [a, b, c] =
-        ["replaced/a", second, "replaced/c"].map(|name| file(&format!("tests/foreign/ovsdb/{name}.db")));
+        ["replaced/a", second, "replaced/c"].map(|name| file(&format!("tests/data/foreign/ovsdb/{name}.db")));
     expect_exit(&[&["open", &a, &b, &c], options].concat(), code)
 }
 
@@ -56,13 +56,13 @@ fn a_goal_decides_the_exit_code() {
         let out = open("replaced/b", &["--goal", goal], code);
         assert!(out.contains(expected) && out.contains("S2 = b"), "{out}");
     }
-    let output = wavetank(&["open", &file("tests/foreign/ovsdb/replaced/a.db"), "--goal", "up(S4)"]);
+    let output = wavetank(&["open", &file("tests/data/foreign/ovsdb/replaced/a.db"), "--goal", "up(S4)"]);
     assert!(output.code == 2 && output.err.contains("there is no S4"), "{}", output.err);
 }
 
 #[test]
 fn past_a_limit_it_ends_with_3_and_names_the_limit() {
-    let folder = file("tests/foreign/made/past-the-limit");
+    let folder = file("tests/data/foreign/made/past-the-limit");
     for more in [&[][..], &["--goal", "leaders > 5"]] {
         let output = wavetank(&[&["open", &folder], more].concat());
         assert!(output.code == 3 && output.err.contains("256 Raft groups"), "{}", output.err);
@@ -95,13 +95,13 @@ fn every_file_is_in_the_report_or_left_out_by_name() {
     };
 
     expect_all_named(2);
-    fs::copy(file("tests/foreign/ovsdb/replaced/a.db"), logs.join("a.db")).unwrap();
+    fs::copy(file("tests/data/foreign/ovsdb/replaced/a.db"), logs.join("a.db")).unwrap();
     expect_all_named(0);
 }
 
 #[test]
 fn check_history_refuses_a_second_file_by_name() {
-    let history = file("tests/foreign/made/histories/overlap.json");
+    let history = file("tests/data/foreign/made/histories/overlap.json");
     let output = wavetank(&["check-history", &history, "second.json"]);
     assert!(output.code == 2 && output.err.contains("second.json"), "{}", output.err);
 }

@@ -4,10 +4,10 @@
 use wavetank::timeline::{BranchData, ReplayDivergenceRange, ReplayMatchStatus, Run, RunDocument, SEMANTICS};
 
 /// The golden links, one per line: digest, number of events, name and link, separated by tabs.
-pub const LINKS: &str = include_str!("../golden/links.txt");
+pub const LINKS: &str = include_str!("../data/golden/links.txt");
 /// How links from earlier semantics versions replay now, one per line: name, `same` or where it diverges, and
 /// its result.
-pub const EARLIER: &str = include_str!("../golden/links_of_earlier_meanings.txt");
+pub const EARLIER: &str = include_str!("../data/golden/links_of_earlier_meanings.txt");
 
 /// One line of [`LINKS`].
 pub struct GoldenLink<'a> {

@@ -236,7 +236,7 @@ fn no_goal_panics_and_what_is_none_says_where() {
 
 /// Returns recordings that contain every kind of random fault.
 fn recordings() -> Vec<String> {
-    let mut texts = vec![include_str!("../golden/run.json").to_string()];
+    let mut texts = vec![include_str!("../data/golden/run.json").to_string()];
     for (seed, plan) in [
         (1, FuzzFeatureSet::Figure2),
         (2, FuzzFeatureSet::All),

@@ -121,7 +121,7 @@ fn a_caption_has_the_input_of_its_step_or_the_verdict_as_the_headline() {
 
 #[test]
 fn a_stored_run_replays_to_its_digest() {
-    let document = RunDocument::from_text(include_str!("../golden/guest.wavetank.json")).unwrap();
+    let document = RunDocument::from_text(include_str!("../data/golden/guest.wavetank.json")).unwrap();
     let branch = document.branch().unwrap();
     let run = Run::replay(&branch.recording).unwrap();
     assert_eq!(run.digest(), branch.marks.last().unwrap().digest);
@@ -133,7 +133,7 @@ fn a_stored_run_replays_to_its_digest() {
 }
 
 fn read_run_with_snapshots() -> RunDocument {
-    RunDocument::from_text(include_str!("../golden/lab_snapshots.wavetank.json")).unwrap()
+    RunDocument::from_text(include_str!("../data/golden/lab_snapshots.wavetank.json")).unwrap()
 }
 
 #[test]

@@ -1,5 +1,5 @@
 //! Tests that a recording gives the same digest on every machine and in every language.
-//! `tests/golden/storms.txt` holds recorded fault runs with their digests, and the browser tests use the same
+//! `tests/data/golden/storms.txt` holds recorded fault runs with their digests, and the browser tests use the same
 //! list. The faults that a seed generates may change in any version ([`wavetank::sim::chaos`]). A recording's
 //! replay may only change with [`wavetank::timeline::SEMANTICS`].
 //!
@@ -15,7 +15,7 @@ use wavetank::i18n;
 use wavetank::raft::Rule;
 use wavetank::timeline::{Run, RunDocument, SEMANTICS};
 
-const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/storms.txt");
+const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/golden/storms.txt");
 /// The number of fault runs of each kind in the golden file.
 const FAULT_RUNS: u64 = 40;
 /// The number of partly manual runs in the golden file.

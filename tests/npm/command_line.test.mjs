@@ -20,7 +20,7 @@ const [, version] = /assignment: (\w+)/.exec(copy.stdout) ?? assert.fail(copy.st
 const FILES = {
   "quiz.md": QUIZ,
   "flawed.md": "No title.\n",
-  "slow.md": read("tests/slow_lesson.md"),
+  "slow.md": read("tests/data/slow_lesson.md"),
   "long.md": QUIZ + "Text.\n".repeat(20_000),
   "class/ada.json": JSON.stringify({ lessons: [{ lesson: `course/quiz.md@${version}`, answers: [[0, { chosen: 0, right: 0 }]] }] }),
   "idle.json": JSON.stringify({ lessons: [] }),

@@ -8,7 +8,7 @@ import { load, read } from "./lib.mjs";
 const { Simulation } = await load("node.js");
 
 test("the recordings of broken rules have the digests that they have natively, and break what they break", () => {
-  const lines = read("tests/golden/broken_digests.txt").trim().split("\n");
+  const lines = read("tests/data/golden/broken_digests.txt").trim().split("\n");
   assert.ok(lines.length > 50);
   for (const line of lines) {
     const [name, digest, property] = line.split(" ");

@@ -30,7 +30,7 @@ test("the usage names topics, a command keeps its help, and another name is an e
 
 test("links, pictures, comments and blocks become plain text", async () => {
   const { simplifyMarkdown } = await load("program/help.js");
-  const [markdown, text] = read("tests/golden/help_markup.txt").split("→\n");
+  const [markdown, text] = read("tests/data/golden/help_markup.txt").split("→\n");
   assert.equal(simplifyMarkdown(markdown).replaceAll("npx ", ""), text);
 });
 

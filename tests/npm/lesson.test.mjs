@@ -9,7 +9,7 @@ import { PACKAGE, read } from "./lib.mjs";
 const run = (command, input) => spawnSync(process.execPath, [join(PACKAGE, "program/main.js"), ...command.split(" ")], { encoding: "utf8", input });
 
 test("the commands print what those of the native program do", () => {
-  for (const one of read("tests/golden/lesson_commands.txt").split("$ ").slice(1)) {
+  for (const one of read("tests/data/golden/lesson_commands.txt").split("$ ").slice(1)) {
     const [, command, code, expected] = /^(.*) → (\d)\n([^]*)/.exec(one);
     const { status, stdout } = run(command);
     assert.deepEqual([status, stdout], [Number(code), expected], command);

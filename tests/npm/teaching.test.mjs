@@ -133,7 +133,7 @@ test("a teacher publishes the course of docs/first-course.md, two students do it
   await page.getByText("Cy (3) is left out").waitFor();
 
   // A dropped file has no folder, so the teacher says which of two lessons of one name it is.
-  const teacher = (name) => read(`tests/foreign/made/teacher/${name}`);
+  const teacher = (name) => read(`tests/data/foreign/made/teacher/${name}`);
   await drop(page, { "quiz.md": teacher("weekly/week2/quiz.md"), "a.json": teacher("both-right.json"), "b.json": teacher("only-week1.json") });
   await page.getByText("Graded: 0 of 2.").waitFor();
   await page.getByLabel("Students opened this lesson at").selectOption("course/week2/quiz.md");
@@ -261,7 +261,7 @@ test("every flaw of a course is named with its line, and nothing of the teacher'
 });
 
 test("checking a slow lesson says so before its trials", async (t) => {
-  place.write("slow.md", read("tests/slow_lesson.md"));
+  place.write("slow.md", read("tests/data/slow_lesson.md"));
   const child = spawn(process.execPath, ["node_modules/.bin/wavetank", "lesson", "check", "slow.md"], { cwd: place.folder });
   t.after(() => child.kill("SIGKILL"));
   const [printed] = await Promise.race([once(child.stderr, "data"), once(child, "close")]);

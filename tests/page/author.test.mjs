@@ -77,7 +77,7 @@ test("a worker checks a lesson that is open already, and shows a slow check's pr
   await flaws.getByText("my-vote.md:12: This solution does not reach the goal on line 11").waitFor({ timeout: 30_000 });
   await choose(page, file("x".repeat(200_000), "long.md"));
   await flaws.getByText("the maximum is 100,000").waitFor();
-  await choose(page, file(readFileSync(new URL("../slow_lesson.md", import.meta.url), "utf8"), "slow.md"));
+  await choose(page, file(readFileSync(new URL("../data/slow_lesson.md", import.meta.url), "utf8"), "slow.md"));
   await page.getByRole("progressbar", { name: "can take minutes" }).waitFor({ timeout: 30_000 });
 });
 

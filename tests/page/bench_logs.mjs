@@ -11,7 +11,7 @@ import { DIST, launch, started } from "./lib.mjs";
 import { serve } from "./serve.mjs";
 
 const [binary, ...sizes] = process.argv.slice(2);
-const REAL = gunzipSync(readFileSync(new URL("../foreign/etcd-3.5.1/replaced/n1.log.gz", import.meta.url))).toString();
+const REAL = gunzipSync(readFileSync(new URL("../data/foreign/etcd-3.5.1/replaced/n1.log.gz", import.meta.url))).toString();
 /** A real log, and its lines about Raft alone: a cluster that does nothing but hold elections. */
 const SAMPLES = { "as written": REAL, "only Raft": REAL.match(/^.*"logger":"raft".*\n/gm).join("") };
 

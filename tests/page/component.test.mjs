@@ -52,7 +52,7 @@ test("an example at one of its steps is shown inside another page, also when tha
 
 test("a teacher's lesson on another host is shown with its question", async (t) => {
   const html = '<script src="https://…/wavetank-run.js"></script><wavetank-run src="week5.md" step="2"></wavetank-run>';
-  const { run } = await foreign(t, html, { "week5.md": read("../foreign/made/typed/week5.md") });
+  const { run } = await foreign(t, html, { "week5.md": read("../data/foreign/made/typed/week5.md") });
   await run.locator("[data-choice]").last().click();
   await run.locator("[data-right=true]").waitFor();
 });

@@ -209,7 +209,7 @@ const CONTROLS = {
   "an answer plays the run that shows it": {
     async reach(t) {
       const page = await reuse(t);
-      await call(page, "load", JSON.parse(readFileSync(fixture("questions/runs.json"), "utf8"))["a write is on its way to a majority"]);
+      await call(page, "load", JSON.parse(readFileSync(fixture("data/questions/runs.json"), "utf8"))["a write is on its way to a majority"]);
       await page.keyboard.press("Control+k");
       await page.locator("dialog[open]").getByRole("combobox").fill("Can entry 1 still be lost?");
       await page.keyboard.press("Enter");
@@ -221,7 +221,7 @@ const CONTROLS = {
   "Show goes to the fault in imported logs": {
     async reach(t) {
       const page = await reuse(t);
-      await page.locator("#open-files").setInputFiles(["replaced/a", "seeded/vote", "replaced/c"].map((name) => fixture(`foreign/ovsdb/${name}.db`)));
+      await page.locator("#open-files").setInputFiles(["replaced/a", "seeded/vote", "replaced/c"].map((name) => fixture(`data/foreign/ovsdb/${name}.db`)));
       await page.getByRole("dialog", { name: "Real logs" }).getByRole("slider").press("End");
       return page;
     },

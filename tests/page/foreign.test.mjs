@@ -9,7 +9,7 @@ import { withReuse } from "./reuse.mjs";
 
 const { reuse } = withReuse(harness());
 
-const file = (name) => fileURLToPath(new URL(`../foreign/${name}`, import.meta.url));
+const file = (name) => fileURLToPath(new URL(`../data/foreign/${name}`, import.meta.url));
 const three = (folder) => ["a", "b", "c"].map((server) => file(`${folder}/${server}.db`));
 const dialog = (page) => page.getByRole("dialog", { name: "Real logs" });
 

@@ -57,7 +57,7 @@ test("a dropped history that is not linearizable is drawn with the operation tha
 
 test("of files that are opened together, each has its verdict or its reason under its name", async (t) => {
   const page = await open(t, { query: "?seed=7" });
-  const sample = (name) => readFile(new URL(`../foreign/${name}`, import.meta.url));
+  const sample = (name) => readFile(new URL(`../data/foreign/${name}`, import.meta.url));
   const elected = '{"@level":"info","@module":"raft","@message":"entering leader state","leader":{}}\n';
   const files = {
     "first.edn": STALE,

@@ -31,7 +31,7 @@ async function save(page, name) {
 
 test("the page measures what the command line does, and saves it", async (t) => {
   const page = await openPlot(t, GOLDEN);
-  assert.equal(await save(page, "plot-csv"), readFileSync(new URL("../golden/measure.csv", import.meta.url), "utf8"));
+  assert.equal(await save(page, "plot-csv"), readFileSync(new URL("../data/golden/measure.csv", import.meta.url), "utf8"));
   const svg = await save(page, "plot-svg");
   const read = (text) => new DOMParser().parseFromString(text, "image/svg+xml").querySelector("parsererror, .plot-label").textContent;
   assert.equal(await page.evaluate(read, svg), "150–150 ms");

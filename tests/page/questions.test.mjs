@@ -10,7 +10,7 @@ import { withReuse } from "./reuse.mjs";
 
 const { open, reuse } = withReuse(harness());
 
-const read = (name) => readFileSync(new URL(`../questions/${name}`, import.meta.url), "utf8");
+const read = (name) => readFileSync(new URL(`../data/questions/${name}`, import.meta.url), "utf8");
 const runs = JSON.parse(read("runs.json"));
 
 const state = (page) => call(page, "state");

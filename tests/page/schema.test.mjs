@@ -27,7 +27,7 @@ function changed(base, { at, put, rename }) {
   return value;
 }
 
-const cases = file("tests/golden/schema.ndjson").trim().split("\n").map((line) => JSON.parse(line));
+const cases = file("tests/data/golden/schema.ndjson").trim().split("\n").map((line) => JSON.parse(line));
 const base = cases.find((one) => one.base)?.base;
 
 /** What both say of a case, for messages. */
@@ -52,7 +52,7 @@ test("every run in this repository is as the schema says", () => {
     .filter((name) => name !== "index.json" && !name.startsWith("."))
     .map((name) => [name, file(`static/broken/${name}`)]);
   assert.ok(runs.length > 50);
-  runs.push(["run.json", file("tests/golden/run.json")]);
+  runs.push(["run.json", file("tests/data/golden/run.json")]);
   const examples = [...file("docs/formats.md").matchAll(/<!-- generated: (recording|document) -->\n\n```json\n([^]*?)\n```/g)];
   assert.deepEqual(examples.map((match) => match[1]), ["recording", "document"]);
   runs.push(...examples.map((match) => [`docs/formats.md, ${match[1]}`, match[2]]));

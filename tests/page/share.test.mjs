@@ -8,7 +8,7 @@ import { call, harness, pauseAt, playUntil, pressInHeader, skipTime } from "./li
 import { withReuse } from "./reuse.mjs";
 
 const { open, reuse, server } = withReuse(harness());
-const golden = readFileSync(new URL("../golden/links.txt", import.meta.url), "utf8")
+const golden = readFileSync(new URL("../data/golden/links.txt", import.meta.url), "utf8")
   .trim()
   .split("\n")
   .map((line) => line.split("\t"))
@@ -16,7 +16,7 @@ const golden = readFileSync(new URL("../golden/links.txt", import.meta.url), "ut
 
 /** What links of an earlier meaning come to by this one. */
 const earlier = new Map(
-  readFileSync(new URL("../golden/links_of_earlier_meanings.txt", import.meta.url), "utf8")
+  readFileSync(new URL("../data/golden/links_of_earlier_meanings.txt", import.meta.url), "utf8")
     .trim()
     .split("\n")
     .map((line) => line.split("\t"))

@@ -11,7 +11,7 @@ import { SIZES, call, harness, showPanel, workersGone } from "./lib.mjs";
 
 const { open } = harness();
 
-const typed = (name) => join(import.meta.dirname, `../foreign/made/typed/${name}`);
+const typed = (name) => join(import.meta.dirname, `../data/foreign/made/typed/${name}`);
 const FIGURE_7 = "leader 1 1 1 4 4 5 5 6 6 6\n(a) 1 1 1 4 4 5 5 6 6\n(b) 1 1 1 4\n(c) 1 1 1 4 4 5 5 6 6 6 6\n(d) 1 1 1 4 4 5 5 6 6 6 7 7\n(e) 1 1 1 4 4 4 4\n(f) 1 1 1 2 2 2 3 3 3 3 3";
 
 const pages = async (page) => (await page.pdf({ preferCSSPageSize: true })).toString("latin1").match(/\/Type\s*\/Page\b/g).length;

@@ -12,7 +12,7 @@ const MODULE = /\/jobs-\w+\.wasm/;
 const STATE = "S1:L1 1 / S2:F1 1 / S3:F1";
 const BROKEN_LESSON = "# Vote\nminutes: 1\n\nGo on.\n\n```start\nservers 3\nmanual\n```\ngoal: S1 leads :: role(S1) = leader\n```solution\ntimeout S1\n```\n";
 
-const foreign = (path) => join(import.meta.dirname, `../foreign/${path}`);
+const foreign = (path) => join(import.meta.dirname, `../data/foreign/${path}`);
 
 async function askForAnswers(page) {
   await showPanel(page, "State");

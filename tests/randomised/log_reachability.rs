@@ -211,7 +211,7 @@ fn as_read(server: &ServerPattern) -> String {
 
 #[test]
 fn states_are_read_as_courses_write_them() {
-    let (table, mut failed) = (include_str!("../tables/pasted.txt").replace("\\t", "\t"), Vec::new());
+    let (table, mut failed) = (include_str!("../data/tables/pasted.txt").replace("\\t", "\t"), Vec::new());
     for case in table.split("\n\n").skip(1) {
         let is_expectation = |line: &&str| ["=> ", "note ", "error "].iter().any(|it| line.starts_with(it));
         let (expected, text): (Vec<&str>, Vec<&str>) = case.lines().partition(is_expectation);
@@ -259,7 +259,7 @@ fn a_stored_start_keeps_its_reading_and_a_typed_one_gets_the_right_one() {
 
 #[test]
 fn no_text_makes_the_reader_panic() {
-    let table = include_str!("../tables/pasted.txt").replace("\\t", "\t");
+    let table = include_str!("../data/tables/pasted.txt").replace("\\t", "\t");
     let cases: Vec<Vec<char>> =
         table.split("\n\n").map(|case| case.split("\n=>").next().unwrap().chars().collect()).collect();
     let signs: Vec<char> = "()[]{}<>|,:;=.-_#/ \t\n019tTcé←（".chars().collect();

@@ -262,7 +262,7 @@ fn there_is_no_objection_to_a_state_of_a_fault_run() {
 
 #[test]
 fn the_objections_to_a_state() {
-    let text = include_str!("../tables/unreachable.txt");
+    let text = include_str!("../data/tables/unreachable.txt");
     let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
     let (mut failed, mut cases) = (Vec::new(), 0);
     for (number, line) in lines {
@@ -309,7 +309,7 @@ fn written(states: &[ServerShorthand]) -> String {
 
 #[test]
 fn ways_that_are_put_together_lead_to_their_states() {
-    let text = include_str!("../tables/ways.txt");
+    let text = include_str!("../data/tables/ways.txt");
     for line in text.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
         let states = notation::parse(line).unwrap_or_else(|why| panic!("{line}: {why}"));
         assert_eq!(objections(&states), [], "{line}");

@@ -12,10 +12,10 @@
 #
 # Usage: tools/real-systems/tla.sh [FOLDER]; TLA2TOOLS can be the class path of a newer TLC, which is built otherwise.
 # It works in a temporary folder, and exits with 1 if anything of this has changed. With FOLDER, the runs are kept there. The specification,
-# in both languages, is that of tests/foreign/tla: servers that forget their votes, so that a term gets two leaders.
+# in both languages, is that of tests/data/foreign/tla: servers that forget their votes, so that a term gets two leaders.
 set -euo pipefail
 . "$(dirname "$0")/common.sh"
-specification=$(realpath "$(dirname "$0")/../../tests/foreign/tla")
+specification=$(realpath "$(dirname "$0")/../../tests/data/foreign/tla")
 keep=${1:-}
 [ -z "$keep" ] || { mkdir -p "$keep"; keep=$(realpath "$keep"); }
 work_in_a_temporary_folder

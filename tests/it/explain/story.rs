@@ -9,7 +9,7 @@ use wavetank::story::{Advice, CaptionScope, Narrator, advise, caption, story};
 use wavetank::timeline::{Run, SeekTarget, Timeline};
 use wavetank::why_questions::{RunQuestion, now};
 
-const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/stories.txt");
+const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/golden/stories.txt");
 const PARTITION: &str =
     "partition S1 S2\nclient S1 x = 2\nclient S3 x = 3\nclient S1 get x --mode local\nheal";
 

@@ -1,6 +1,6 @@
 //! Every question has the right answer: in states that were prepared, in the past, in branches, and with rules off.
 //!
-//! `tests/questions/answers.txt` has the answers word by word, each below its state. They are recorded output, so they
+//! `tests/data/questions/answers.txt` has the answers word by word, each below its state. They are recorded output, so they
 //! show a change and prove nothing. The other tests here check facts in the answers, and `tests/randomised/sentence_claims.rs` checks
 //! what sentences claim.
 //! `crates/page/src/page/tests/questions.rs` asks some of these questions on the page.
@@ -503,13 +503,13 @@ fn every_question_has_the_exact_answer_in_states_that_were_prepared() {
         text.push_str(&format!("## {state}\n\n"));
         questions.into_iter().for_each(|question| text.push_str(&(written(&run, question) + "\n")));
     }
-    let expected = include_str!("../../questions/answers.txt");
+    let expected = include_str!("../../data/questions/answers.txt");
     if text != expected {
         let path = format!("{}/answers.txt", env!("CARGO_TARGET_TMPDIR"));
         std::fs::write(&path, &text).unwrap();
         let differs = text.lines().zip(expected.lines()).find(|(one, other)| one != other);
         panic!(
-            "answers differ from tests/questions/answers.txt, first in {differs:#?}; what is said now is in {path}"
+            "answers differ from tests/data/questions/answers.txt, first in {differs:#?}; what is said now is in {path}"
         );
     }
 }
@@ -522,10 +522,10 @@ fn the_states_are_there_for_the_tests_of_the_page() {
     };
     let runs: Vec<String> = cases().into_iter().map(written).collect();
     let text = format!("{{\n{}\n}}\n", runs.join(",\n"));
-    if text != include_str!("../../questions/runs.json") {
+    if text != include_str!("../../data/questions/runs.json") {
         let path = format!("{}/runs.json", env!("CARGO_TARGET_TMPDIR"));
         std::fs::write(&path, &text).unwrap();
-        panic!("the states differ from tests/questions/runs.json; as they are now they stand in {path}");
+        panic!("the states differ from tests/data/questions/runs.json; as they are now they stand in {path}");
     }
 }
 
@@ -552,7 +552,7 @@ fn refused_votes_and_lost_entries_are_asked_about_in_three_states_at_least() {
     for words in [" not vote for ", " lose entry "] {
         let asks = |state: &&str| state.lines().any(|line| line.starts_with("? ") && line.contains(words));
         assert!(
-            include_str!("../../questions/answers.txt").split("## ").filter(asks).count() >= 3,
+            include_str!("../../data/questions/answers.txt").split("## ").filter(asks).count() >= 3,
             "{words}"
         );
     }

@@ -280,7 +280,7 @@ fn whatever_is_changed_in_a_file_it_is_read_or_refused() {
 
 #[test]
 fn a_page_that_mits_tester_wrote_gets_the_testers_verdict() {
-    let page = include_str!("../../foreign/mit-6.5840/stale-read.html");
+    let page = include_str!("../../data/foreign/mit-6.5840/stale-read.html");
     assert!(matches!(verdict(page), LinearizabilityVerdict::No(_)));
     let notes = read(page).unwrap().annotations;
     assert!(notes.iter().any(|note| note.text == "partition = [1 3] [0 2 4]" && note.from_us < note.to_us));
@@ -301,7 +301,7 @@ fn a_client_without_a_name_is_anonymous() {
 
 #[test]
 fn a_field_that_may_be_the_key_is_asked_about_instead_of_ignored() {
-    let ours = include_str!("../../foreign/made/histories/key-under-another-name.jsonl");
+    let ours = include_str!("../../data/foreign/made/histories/key-under-another-name.jsonl");
     let jepsen =
         "{:process 0, :type :invoke, :f :write, :k a, :value 1} {:process 0, :type :ok, :f :write, :value 1}
         {:process 0, :type :invoke, :f :write, :k b, :value 2} {:process 0, :type :ok, :f :write, :value 2}

@@ -94,7 +94,7 @@ fn a_long_trace_keeps_the_events_around_each_step_and_counts_the_others() {
     );
 }
 
-const OVSDB: &str = include_str!("../../foreign/ovsdb/replaced/a.db");
+const OVSDB: &str = include_str!("../../data/foreign/ovsdb/replaced/a.db");
 
 #[test]
 fn files_without_messages_have_no_diagram() {
@@ -147,7 +147,7 @@ fn messages_that_differ_only_in_commit_or_log_term_are_distinguished() {
     }
 }
 
-const PARTITIONS: &str = include_str!("../../foreign/mit-6.5840/partitions.html");
+const PARTITIONS: &str = include_str!("../../data/foreign/mit-6.5840/partitions.html");
 
 /// Formats the changes of faults, with a character per server: its partition, `x` if it is down, or `-`.
 fn faults(view: &ClusterLogView) -> String {
@@ -166,7 +166,7 @@ fn faults(view: &ClusterLogView) -> String {
 #[test]
 fn the_testers_partitions_and_crashes_are_in_the_term_history() {
     assert_eq!(faults(&view(PARTITIONS)), "--- ABB --- ACB BBA ---");
-    let crashes = faults(&view(include_str!("../../foreign/mit-6.5840/crashes.html")));
+    let crashes = faults(&view(include_str!("../../data/foreign/mit-6.5840/crashes.html")));
     assert!(
         crashes.starts_with("----- ---x- ---xx x--xx xx-xx xxxxx xxx-x xxx-- -xx-- --x-- -----"),
         "{crashes}"
@@ -175,7 +175,7 @@ fn the_testers_partitions_and_crashes_are_in_the_term_history() {
 
 #[test]
 fn a_page_with_operations_is_a_history_but_has_its_faults_too() {
-    let page = include_str!("../../foreign/mit-6.5840/stale-read.html");
+    let page = include_str!("../../data/foreign/mit-6.5840/stale-read.html");
     assert!(is_supported(PARTITIONS.as_bytes()) && !is_supported(page.as_bytes()));
     assert_eq!(faults(&view(page)), "----- BABAB");
 }

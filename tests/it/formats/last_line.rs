@@ -16,7 +16,7 @@ use wavetank::import::{self, final_states, history};
 /// Of a longer sample, only this many bytes are used.
 const SAMPLE_MAX: usize = 24_000;
 
-/// Histories in the forms of which `tests/foreign` has no file.
+/// Histories in the forms of which `tests/data/foreign` has no file.
 const HISTORIES: [&str; 3] = [
     "INFO jepsen.util - 0\t:invoke\t:write\t12\nINFO jepsen.util - 0\t:ok\t:write\t12\n\
      INFO jepsen.util - 1\t:invoke\t:read\tnil\nINFO jepsen.util - 1\t:ok\t:read\t12\n",
@@ -36,9 +36,9 @@ fn paths_in(folder: &Path) -> Vec<PathBuf> {
     paths.flat_map(|path| if path.is_dir() { paths_in(&path) } else { vec![path] }).collect()
 }
 
-/// Returns the text files of `tests/foreign` and [`HISTORIES`], each with a name.
+/// Returns the text files of `tests/data/foreign` and [`HISTORIES`], each with a name.
 fn text_samples() -> Vec<(String, String)> {
-    let mut paths = paths_in(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/foreign"));
+    let mut paths = paths_in(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/foreign"));
     paths.sort();
 
     let mut samples = Vec::from(HISTORIES.map(|text| (text.to_owned(), text.to_owned())));
@@ -141,6 +141,6 @@ fn a_last_event_without_its_clock_is_counted() {
 
 #[test]
 fn blank_lines_after_a_database_are_no_damage() {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/foreign/ovsdb/healthy/a.db");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/foreign/ovsdb/healthy/a.db");
     assert_eq!(import_text(&(fs::read_to_string(path).unwrap() + "\n  \n")).files[0].damage, []);
 }

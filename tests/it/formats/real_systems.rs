@@ -1,4 +1,4 @@
-//! Imports files of real systems (`tests/foreign/README.md`), and compares the result with those systems' own
+//! Imports files of real systems (`tests/data/foreign/README.md`), and compares the result with those systems' own
 //! status. Faults planted in the files must be found, with no false alarms.
 
 use crate::common::folders::read_visible;
@@ -16,7 +16,7 @@ use wavetank::import::{
 pub(super) type NamedFiles = Vec<(String, Vec<u8>)>;
 
 fn folder(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/foreign").join(name)
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/data/foreign").join(name)
 }
 
 /// Reads the files of a folder that have one of these suffixes, sorted by name.

@@ -4,8 +4,8 @@ use wavetank::learn::grade::AssignmentGrader;
 use wavetank::learn::lesson::{HIDDEN, judge, parse, without_solutions};
 use wavetank::learn::progress::{LessonProgress, RecordedAnswer};
 
-const EXAM: &str = include_str!("../../foreign/made/typed/exam.md");
-const WEEK_5: &str = include_str!("../../foreign/made/typed/week5.md");
+const EXAM: &str = include_str!("../../data/foreign/made/typed/exam.md");
+const WEEK_5: &str = include_str!("../../data/foreign/made/typed/week5.md");
 
 fn lesson_errors(text: &str) -> String {
     let errors = parse(text).map_or_else(|errors| errors, |lesson| judge(&lesson));
@@ -122,7 +122,7 @@ fn only_a_picture_below_the_lessons_folder_is_shown() {
 
 #[test]
 fn nothing_that_follows_the_reason_reaches_the_copy() {
-    let text = include_str!("../../foreign/made/teacher/week1.md");
+    let text = include_str!("../../data/foreign/made/teacher/week1.md");
     let reason = "because: Both get the vote of S3.\n";
     let copy = without_solutions(text).unwrap();
     for more in [
@@ -142,7 +142,7 @@ fn nothing_that_follows_the_reason_reaches_the_copy() {
 
 #[test]
 fn a_directive_in_another_spelling_is_reported_at_its_own_line() {
-    let text = include_str!("../../foreign/made/teacher/week1.md");
+    let text = include_str!("../../data/foreign/made/teacher/week1.md");
     let lines_with = |line: &str| {
         let text = text.replace("Now elect [S2].\n", &format!("Now elect [S2].\n{line}\n"));
         let errors = parse(&text).map_or_else(|errors| errors, |lesson| judge(&lesson));

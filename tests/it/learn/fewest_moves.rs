@@ -1,7 +1,7 @@
 //! Checks that every laboratory lesson can be solved with a learner's commands, in the fewest moves that
 //! `static/lessons/experiments.json` states. `cargo xtask pars` writes that file.
 //!
-//! Proven minimums are searched for each time. For the others, `tests/experiments` has the shortest known
+//! Proven minimums are searched for each time. For the others, `tests/data/experiments` has the shortest known
 //! solution. If you find a shorter one, put it there.
 
 use std::collections::BTreeMap;
@@ -44,7 +44,7 @@ impl MissingRuleLessonCase {
     }
 
     fn solution_path(&self) -> String {
-        path(&format!("tests/experiments/{}.txt", self.name))
+        path(&format!("tests/data/experiments/{}.txt", self.name))
     }
 
     fn solution(&self) -> Vec<String> {

@@ -282,7 +282,7 @@ fn two_leaders() -> RunDocument {
     captioned_document("two-leaders", &run, captions)
 }
 
-/// An example that is written as a lesson in `tests/told`. Each step is a part, and its goals check what the caption says.
+/// An example that is written as a lesson in `tests/data/told`. Each step is a part, and its goals check what the caption says.
 fn from_lesson(path: &Path) -> RunDocument {
     let name = path.file_stem().unwrap().to_str().unwrap();
     let lesson = parse(&std::fs::read_to_string(path).unwrap()).expect(name);
@@ -438,7 +438,7 @@ fn no_noop() -> RunDocument {
 
 #[test]
 fn each_figure_is_what_its_script_comes_to() {
-    let files = read_visible(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/told"));
+    let files = read_visible(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/told"));
     let lessons = files.map(|file| from_lesson(&file.path()));
     let systems = [bootstrap(), unanimous_start(), silent_refusal(), stand_after_loss(), no_noop()];
     for document in [figure_7(), figure_8(), split_vote(), two_leaders()]

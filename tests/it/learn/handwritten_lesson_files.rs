@@ -2,7 +2,7 @@
 
 use wavetank::learn::lesson::{Lesson, judge, parse};
 
-const LESSON: &str = include_str!("../../foreign/made/typed/week5.md");
+const LESSON: &str = include_str!("../../data/foreign/made/typed/week5.md");
 
 /// What a lesson asks and offers, without the numbers of its lines.
 fn outline(lesson: &Lesson) -> String {
@@ -89,7 +89,7 @@ fn what_looks_like_a_directive_never_silently_becomes_prose() {
     }
     assert_eq!(judge(&parse(&LESSON.replace("One last question.", "Goal\\: elect S1.")).unwrap()), []);
     assert!(parse(&LESSON.replace("```wrong", "```")).is_err());
-    let capitals = parse(include_str!("../../foreign/made/typed/lesson-capital-goal.md")).unwrap();
+    let capitals = parse(include_str!("../../data/foreign/made/typed/lesson-capital-goal.md")).unwrap();
     assert_eq!(capitals.steps[0].goals.len(), 1);
 }
 

@@ -318,7 +318,7 @@ fn the_key_has_what_the_simulator_decided() {
 /// The checker plays lessons that the parser has refused, so it must survive any of them.
 #[test]
 fn a_lesson_with_any_line_missing_doubled_or_cut_is_checked() {
-    let text = include_str!("../../foreign/made/typed/exam.md").replace("format: 2", "format: 3");
+    let text = include_str!("../../data/foreign/made/typed/exam.md").replace("format: 2", "format: 3");
     let lines: Vec<&str> = text.lines().collect();
     for (at, line) in lines.iter().enumerate() {
         let half: String = line.chars().take(line.len() / 2).collect();

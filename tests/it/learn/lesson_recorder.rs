@@ -172,7 +172,7 @@ fn a_shorter_way_takes_the_place_of_the_authors() {
 
 #[test]
 fn a_recorded_lesson_is_written_as_plain_markdown() {
-    assert_eq!(include_str!("../../golden/recorded_lesson.md"), draft().to_markdown().unwrap());
+    assert_eq!(include_str!("../../data/golden/recorded_lesson.md"), draft().to_markdown().unwrap());
 }
 
 #[test]

@@ -203,10 +203,10 @@ fn every_lesson_takes_other_good_ways_and_refuses_wrong_ones() {
     }
 }
 
-/// Roles, terms, logs and commit indexes are compared. `tests/lesson_starts` has the runs that can't be constructed.
+/// Roles, terms, logs and commit indexes are compared. `tests/data/lesson_starts` has the runs that can't be constructed.
 #[test]
 fn every_start_state_is_reached_by_a_recording_from_the_empty_cluster() {
-    let files = read_visible(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/lesson_starts"));
+    let files = read_visible(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/lesson_starts"));
     let texts = files.map(|file| fs::read_to_string(file.path()).unwrap());
     let written: Vec<Run> = texts.map(|text| parse(&text).unwrap().opening(0).unwrap()).collect();
     let mut unreached = Vec::new();

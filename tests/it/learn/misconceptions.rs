@@ -1,5 +1,5 @@
 //! Checks that lessons address each common misconception about Raft and each topic of the user study. The
-//! table is `tests/golden/beliefs.md`: it quotes the lessons, and has no empty cell. `WAVETANK_GOLDEN=write`
+//! table is `tests/data/golden/beliefs.md`: it quotes the lessons, and has no empty cell. `WAVETANK_GOLDEN=write`
 //! regenerates it.
 
 use std::fmt::Write as _;
@@ -229,7 +229,7 @@ fn every_belief_and_every_topic_is_confronted_in_four_ways() {
         "\nThe same for the eight topics of the study whose results the tab “Learn” shows beside yours.\n",
     );
     table(&mut text, "topic", &TOPICS);
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/beliefs.md");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/golden/beliefs.md");
     if std::env::var("WAVETANK_GOLDEN").is_ok_and(|value| value == "write") {
         std::fs::write(path, &text).unwrap();
     }

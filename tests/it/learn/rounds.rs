@@ -6,7 +6,7 @@ use wavetank::learn::scenario::{Scenario, play};
 use wavetank::sim::Setup;
 use wavetank::timeline::Run;
 
-const STORIES: &str = include_str!("../../tables/scripts.txt");
+const STORIES: &str = include_str!("../../data/tables/scripts.txt");
 
 fn played(script: &str) -> Scenario {
     play(&script.replace("; ", "\n"), &Setup::new(5, 1)).unwrap_or_else(|why| panic!("{script}: {why}"))
@@ -35,7 +35,7 @@ fn every_story_ends_as_told_and_its_recording_replays() {
 
 #[test]
 fn rounds_perform_the_actions_that_stored_links_rely_on() {
-    for line in include_str!("../../tables/round_digests.txt").lines().filter(|it| !it.starts_with('#')) {
+    for line in include_str!("../../data/tables/round_digests.txt").lines().filter(|it| !it.starts_with('#')) {
         let (digest, script) = line.split_once(' ').unwrap();
         assert_eq!(played(script).run.digest().to_string(), digest, "{script}");
     }

@@ -10,7 +10,7 @@ use wavetank::raft::{RoleName, ServerId};
 use wavetank::sim::{Action, Setup};
 use wavetank::timeline::Run;
 
-const STORIES: &str = include_str!("../../tables/scripts.txt");
+const STORIES: &str = include_str!("../../data/tables/scripts.txt");
 
 /// Plays lines that are separated by semicolons.
 fn play(lines: &str) -> Transcript {

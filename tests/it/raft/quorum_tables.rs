@@ -17,7 +17,7 @@ fn lines<'a>(file: &'a str, text: &'a str) -> impl Iterator<Item = (String, &'a 
     let numbered = (1..).zip(text.lines().map(str::trim));
     numbered
         .filter(|(_, line)| !line.is_empty() && !line.starts_with('#'))
-        .map(move |(number, line)| (format!("tests/tables/{file}:{number}: {line}"), line))
+        .map(move |(number, line)| (format!("tests/data/tables/{file}:{number}: {line}"), line))
 }
 
 /// Checks every case of a table, and reports all failures by file and line.
@@ -42,7 +42,7 @@ fn joint(voters: ServerSet, outgoing: ServerSet) -> Configuration {
 
 #[test]
 fn what_votes_come_to() {
-    check_columns("votes.txt", include_str!("../../tables/votes.txt"), 60, |given| {
+    check_columns("votes.txt", include_str!("../../data/tables/votes.txt"), 60, |given| {
         let [voters, outgoing, granted, refused] = given else { panic!("{given:?} are not 4 columns") };
         let configuration = joint(set(voters), set(outgoing));
         let result = vote_result(&configuration, set(granted), set(refused));
@@ -56,7 +56,7 @@ fn what_votes_come_to() {
 #[test]
 fn a_candidate_leads_exactly_where_the_vote_is_won() {
     let mut elections = 0;
-    for (place, line) in lines("votes.txt", include_str!("../../tables/votes.txt")) {
+    for (place, line) in lines("votes.txt", include_str!("../../data/tables/votes.txt")) {
         let columns: Vec<&str> = line.split('|').map(str::trim).collect();
         let [voters, outgoing, granted, refused] = [0, 1, 2, 3].map(|at| set(columns[at]));
         let configuration = joint(voters, outgoing);
@@ -84,7 +84,7 @@ fn is_elected(id: ServerId, configuration: &Configuration, granted: ServerSet, r
 
 #[test]
 fn what_majorities_have_reached() {
-    check_columns("committed.txt", include_str!("../../tables/committed.txt"), 40, |given| {
+    check_columns("committed.txt", include_str!("../../data/tables/committed.txt"), 40, |given| {
         let [voters, outgoing, reached] = given else { panic!("{given:?} are not 3 columns") };
         let configuration = joint(set(voters), set(outgoing));
         let far: Vec<u64> = reached.split_whitespace().map(|n| n.parse().unwrap_or(0)).collect();
@@ -163,7 +163,7 @@ fn read_case(line: &str) -> (&str, (bool, &str)) {
 fn what_changes_make_of_a_configuration() {
     let (mut cases, mut failed) = (0, Vec::new());
     let mut now = Configuration::NOBODY;
-    for (place, line) in lines("changes.txt", include_str!("../../tables/changes.txt")) {
+    for (place, line) in lines("changes.txt", include_str!("../../data/tables/changes.txt")) {
         if let Some(first) = line.strip_prefix("from ") {
             now = read_configuration(first);
             continue;
@@ -186,7 +186,7 @@ fn what_changes_make_of_a_configuration() {
 
 #[test]
 fn changes_and_configurations_survive_their_json() {
-    for (_, line) in lines("changes.txt", include_str!("../../tables/changes.txt")) {
+    for (_, line) in lines("changes.txt", include_str!("../../data/tables/changes.txt")) {
         if let Some(text) = line.strip_prefix("from ") {
             let configuration = read_configuration(text);
             let json = serde_json::to_string(&configuration).unwrap();

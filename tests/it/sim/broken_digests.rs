@@ -8,7 +8,7 @@ use std::fs;
 use std::path::Path;
 use wavetank::timeline::{Recording, Run};
 
-const GOLDEN: &str = "tests/golden/broken_digests.txt";
+const GOLDEN: &str = "tests/data/golden/broken_digests.txt";
 
 #[test]
 fn the_recordings_of_broken_rules_have_the_digests_that_are_kept() {

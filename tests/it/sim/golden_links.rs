@@ -1,6 +1,6 @@
-//! Tests that old links keep opening. `tests/golden/links.txt` holds links with their original results; lines
+//! Tests that old links keep opening. `tests/data/golden/links.txt` holds links with their original results; lines
 //! may be added, but never changed. A link with the current semantics must replay identically. For older
-//! ones, `tests/golden/links_of_earlier_meanings.txt` says whether and where they diverge.
+//! ones, `tests/data/golden/links_of_earlier_meanings.txt` says whether and where they diverge.
 //!
 //! `WAVETANK_GOLDEN=write cargo test --test it sim::golden_links::` adds missing links to the first list, and
 //! regenerates the second, which changes whenever a bug in the protocol is fixed.
@@ -368,7 +368,7 @@ fn writes() -> bool {
 #[test]
 fn every_golden_link_opens_and_comes_to_the_digest_that_it_always_had_or_is_known_to_differ() {
     if writes() {
-        let file = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/links_of_earlier_meanings.txt");
+        let file = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/golden/links_of_earlier_meanings.txt");
         // The next run of the test compares against the new file.
         return std::fs::write(file, earlier()).expect("the list can be written");
     }
@@ -377,7 +377,7 @@ fn every_golden_link_opens_and_comes_to_the_digest_that_it_always_had_or_is_know
 
 #[test]
 fn what_is_meant_to_be_in_the_list_is_in_it() {
-    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/links.txt");
+    let file = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/golden/links.txt");
     let mut text = std::fs::read_to_string(file).expect("the list is there");
     let known: BTreeSet<String> =
         text.lines().filter_map(|line| line.split('\t').nth(2)).map(String::from).collect();

@@ -7,7 +7,7 @@ use wavetank::explore::sheet::AnswerSheet;
 use wavetank::sim::notation::{self, ClusterStatePattern, LineSkipReason};
 
 /// Headings, footers and questions, one on each line. `{n}` stands for a digit.
-const AROUND: &str = include_str!("../../tables/around_states.txt");
+const AROUND: &str = include_str!("../../data/tables/around_states.txt");
 const TEXTS: usize = 2000;
 
 /// The servers' names, from the first to the fifth.

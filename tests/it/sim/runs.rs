@@ -15,7 +15,7 @@ use wavetank::raft::{Rule, Rules, ServerId, Term, Timer};
 use wavetank::sim::{Action, ActionRefusal, Digest, Endpoint, EventKind, PacketName, Setup, notation};
 use wavetank::timeline::{FORMAT, Recording, RecordingError, ReplayCursor, Run, RunTimestamp, SEMANTICS};
 
-const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/run.json");
+const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/golden/run.json");
 /// The digest of the golden recording's run.
 const GOLDEN_DIGEST: &str = "4dba4fdb90ed766e";
 

@@ -1,5 +1,5 @@
 //! Tests that `docs/wavetank.schema.json` accepts the same documents as the program.
-//! `tests/golden/schema.ndjson` holds the program's verdicts, and `tests/page/schema.test.mjs` compares them
+//! `tests/data/golden/schema.ndjson` holds the program's verdicts, and `tests/page/schema.test.mjs` compares them
 //! with an independent validator.
 //!
 //! After adding cases, regenerate the list with `WAVETANK_GOLDEN=write cargo test --test it sim::schema::`.
@@ -13,7 +13,7 @@ use wavetank::timeline::{
     RunTimestamp, StartState, TimedAction,
 };
 
-const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/schema.ndjson");
+const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/golden/schema.ndjson");
 const SCHEMA: &str = include_str!("../../../docs/wavetank.schema.json");
 
 /// Returns an action of every kind, with all optional fields.

@@ -67,7 +67,7 @@ test("a lesson opens in Chinese, and so does an example", async (t) => {
 
 test("the worker reads the log of a real cluster", async (t) => {
   const page = await open(t, { query: "?seed=7" });
-  await page.locator("#open-files").setInputFiles(join(checkout.cwd, "tests/foreign/ovsdb/healthy/a.db"));
+  await page.locator("#open-files").setInputFiles(join(checkout.cwd, "tests/data/foreign/ovsdb/healthy/a.db"));
   await page.locator(".foreign-tape").waitFor();
 });
 

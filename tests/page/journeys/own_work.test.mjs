@@ -8,7 +8,7 @@ import { harness, started } from "../lib.mjs";
 import { button, control, state } from "./common.mjs";
 
 const { open } = harness();
-const made = (name) => readFileSync(new URL(`../../foreign/made/${name}`, import.meta.url));
+const made = (name) => readFileSync(new URL(`../../data/foreign/made/${name}`, import.meta.url));
 const stored = (page) => page.evaluate(() => JSON.parse(localStorage.getItem("wavetank.lessons")).lessons);
 
 async function drop(page, name, bytes) {

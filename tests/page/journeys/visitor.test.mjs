@@ -86,7 +86,7 @@ test("foreign files: logs of a real cluster and a client history are judged", as
     const [chooser] = await Promise.all([page.waitForEvent("filechooser"), file(page, "Open")]);
     await chooser.setFiles(files);
   };
-  await choose(["a", "b", "c"].map((name) => join(import.meta.dirname, `../../foreign/ovsdb/replaced/${name}.db`)));
+  await choose(["a", "b", "c"].map((name) => join(import.meta.dirname, `../../data/foreign/ovsdb/replaced/${name}.db`)));
   const logs = page.getByRole("dialog", { name: "Real logs" });
   assert.match(await logs.locator(".foreign-verdicts").textContent(), /Log Matching held/);
   // The logs have one column until the dialog's width is measured.

@@ -1,5 +1,5 @@
 //! Detects the format of an imported file, and has one reader per format. Each reader cites the source code
-//! that defines its format, and `tests/foreign` has real files.
+//! that defines its format, and `tests/data/foreign` has real files.
 
 mod etcd_log;
 mod etcd_membership_changes;

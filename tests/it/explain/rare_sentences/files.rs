@@ -87,7 +87,7 @@ fn rare_lines_of_an_etcd_log_are_understood() {
 
 #[test]
 fn an_unknown_ovsdb_record_is_reported() {
-    let file = import_log(include_str!("../../../rare_sentences/unknown_record.db"));
+    let file = import_log(include_str!("../../../data/rare_sentences/unknown_record.db"));
     check([(lines(file.files[0].damage.iter().map(|damage| &damage.what)), "of an unknown kind")]);
 }
 

@@ -110,7 +110,7 @@ fn play_paragraph(paragraph: &str) -> Vec<(String, &str)> {
 
 #[test]
 fn scripted_runs_say_what_the_table_expects() {
-    check(read("tests/rare_sentences/runs.txt").split("\n\n").flat_map(play_paragraph));
+    check(read("tests/data/rare_sentences/runs.txt").split("\n\n").flat_map(play_paragraph));
 }
 
 #[test]

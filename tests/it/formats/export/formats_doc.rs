@@ -18,7 +18,7 @@ use wavetank::timeline::{BranchData, Caption, DigestMark, InitialPlayback, Recor
 
 const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/formats.md");
 const SCHEMA: &str = include_str!("../../../../docs/wavetank.schema.json");
-const SHAPE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/trace_shape.txt");
+const SHAPE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/golden/trace_shape.txt");
 
 fn writes() -> bool {
     std::env::var("WAVETANK_GOLDEN").is_ok_and(|value| value == "write")

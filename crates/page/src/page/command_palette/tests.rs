@@ -66,7 +66,7 @@ fn name_of(find: &CommandPaletteResult) -> String {
 #[test]
 fn questions_have_an_answer_among_the_first_three_results() {
     let mut failed = Vec::new();
-    for file in fs::read_dir("../../tests/questions/search").unwrap().map(Result::unwrap) {
+    for file in fs::read_dir("../../tests/data/questions/search").unwrap().map(Result::unwrap) {
         let name = file.file_name().into_string().unwrap();
         if name.starts_with('.') {
             continue;
@@ -96,7 +96,7 @@ fn questions_have_an_answer_among_the_first_three_results() {
 #[test]
 fn good_matches_about_the_run_acts_and_terms_stay_first() {
     let corpus = read_corpus("en");
-    let text = fs::read_to_string("../../tests/questions/search_first.txt").unwrap();
+    let text = fs::read_to_string("../../tests/data/questions/search_first.txt").unwrap();
     for (typed, label) in text.lines().filter_map(|line| line.split_once(" | ")) {
         assert_eq!(search(&corpus, typed)[0].label, label, "{typed}");
     }

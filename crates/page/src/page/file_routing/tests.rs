@@ -21,7 +21,7 @@ fn classify(path: &str, bytes: &[u8]) -> OpenedFileKind {
 #[test]
 fn a_file_is_classified_by_its_name_and_contents() {
     let timeline = Timeline::new(&Setup::new(3, 1), StartState::Empty).unwrap();
-    let log = std::fs::read("../../tests/foreign/ovsdb/replaced/a.db").unwrap();
+    let log = std::fs::read("../../tests/data/foreign/ovsdb/replaced/a.db").unwrap();
     assert_eq!(classify("a", timeline.document().to_json().as_bytes()), Run);
     assert_eq!(classify("a", timeline.recording().to_json().as_bytes()), Run);
     assert_eq!(classify("a", &log), Log);

@@ -159,7 +159,7 @@ fn an_experiment_without_two_rules_has_a_par_and_is_refused_as_well() {
 fn an_experiment_about_disks_is_solved_between_two_events_in_as_many_moves_as_its_par() {
     let learner = &Learner::open("?lesson=lab:replyAfterFsync.json");
     assert_card_says(learner, "To act during a write");
-    let way = std::fs::read_to_string("../../tests/experiments/replyAfterFsync.txt").unwrap();
+    let way = std::fs::read_to_string("../../tests/data/experiments/replyAfterFsync.txt").unwrap();
     for command in way.lines() {
         learner.take(&[command]);
         assert!(!learner.run().is_playing(), "{command}");

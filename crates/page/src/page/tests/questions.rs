@@ -27,7 +27,7 @@ use yew::html;
 /// Opens the end of a recorded state.
 pub fn open_recorded(name: &str) -> Tab {
     let runs: Value =
-        serde_json::from_str(&fs::read_to_string("../../tests/questions/runs.json").unwrap()).unwrap();
+        serde_json::from_str(&fs::read_to_string("../../tests/data/questions/runs.json").unwrap()).unwrap();
     let tab = paused_at("?seed=7", 0);
     tab.run().load(&Recording::from_json(&runs[name].to_string()).unwrap()).unwrap();
     tab
@@ -35,7 +35,7 @@ pub fn open_recorded(name: &str) -> Tab {
 
 /// The questions of a state with their answers, in the form of [`read_answer`].
 fn list_answers(name: &str) -> Vec<Vec<String>> {
-    let file = fs::read_to_string("../../tests/questions/answers.txt").unwrap();
+    let file = fs::read_to_string("../../tests/data/questions/answers.txt").unwrap();
     let part = file.split("## ").find_map(|part| part.strip_prefix(name)?.strip_prefix("\n\n")).unwrap();
     let read = |line: &str| match line.trim() {
         run if run.starts_with("> ") => ">".into(),

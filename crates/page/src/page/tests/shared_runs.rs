@@ -95,7 +95,7 @@ fn a_run_that_is_too_long_for_a_link_says_so() {
 }
 
 fn read_table(name: &str) -> Vec<Vec<String>> {
-    let text = std::fs::read_to_string(format!("../../tests/golden/{name}.txt")).unwrap();
+    let text = std::fs::read_to_string(format!("../../tests/data/golden/{name}.txt")).unwrap();
     text.lines().map(|line| line.split('\t').map(String::from).collect()).collect()
 }
 
