@@ -38,7 +38,8 @@ fn wrong_options_are_refused_before_anything_is_built() {
 
 #[test]
 fn a_run_of_black_boxes_claims_only_what_was_checked() {
-    let mut document = RunDocument::from_text(include_str!("../data/golden/black_box.wavetank.json")).unwrap();
+    let mut document =
+        RunDocument::from_text(include_str!("../data/golden/black_box.wavetank.json")).unwrap();
     let recording = &mut document.branches[0].recording;
     recording.actions.retain(|it| it.when.at_us < 1_000_000);
     recording.end = RunTimestamp { at_us: 1_000_000, k: 0 };

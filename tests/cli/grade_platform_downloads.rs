@@ -21,7 +21,9 @@ pub(super) fn write(folder: &Path, name: &str, bytes: impl AsRef<[u8]>) -> Strin
 }
 
 fn grade(input: &str, more: &[&str]) -> CommandOutput {
-    wavetank(&[&["grade", input, "--assignment", &file("tests/data/foreign/made/typed/week5.md")], more].concat())
+    wavetank(
+        &[&["grade", input, "--assignment", &file("tests/data/foreign/made/typed/week5.md")], more].concat(),
+    )
 }
 
 pub(super) fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
@@ -200,7 +202,8 @@ fn a_file_without_its_digest_is_noted_and_the_students_copy_grades_nothing() {
     let bare = write(&folder, "bare.json", format!("{{{}", export.split_once(',').unwrap().1));
     assert!(grade(&bare, &[]).out.contains("the file's digest is missing"));
     let copy =
-        wavetank(&["lesson", "export", &file("tests/data/foreign/made/typed/week5.md"), "--no-solutions"]).out;
+        wavetank(&["lesson", "export", &file("tests/data/foreign/made/typed/week5.md"), "--no-solutions"])
+            .out;
     let output = wavetank(&["grade", &bare, "--assignment", &write(&folder, "copy.md", copy)]);
     assert!(output.code == 2 && output.err.contains("students' copy"), "{}", output.err);
 }

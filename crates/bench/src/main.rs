@@ -275,7 +275,8 @@ fn bench_searches() {
 /// Prints the time to import an etcd log, from its bytes to the view that the page draws.
 fn bench_log_import() {
     const BYTES: usize = 100_000_000;
-    const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/foreign/etcd-3.5.1/replaced/n1.log.gz");
+    const FILE: &str =
+        concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/foreign/etcd-3.5.1/replaced/n1.log.gz");
     let packed = std::fs::read(FILE).expect("the file is there");
     // `gzip -n` writes 10 bytes before the data and 8 after it.
     let log = miniz_oxide::inflate::decompress_to_vec(&packed[10..packed.len() - 8]).expect("it is packed");

@@ -1,7 +1,6 @@
-//! Computes the geometry of the term history, the space-time diagram and client histories. The results are
+//! Computes the geometry of the term history and of client histories. The results are
 //! plain data, which the page draws on a canvas or as SVG.
 
-pub mod diagram;
 pub mod figure;
 pub mod history;
 pub mod sides;

@@ -7,9 +7,9 @@ use proptest::prelude::*;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use wavetank::kv::Op;
-use wavetank::layout::diagram::{EntryLifecycleEventKind as Step, *};
 use wavetank::raft::{Index, MessageBody};
 use wavetank::sim::{Action, ClientId, Event, EventKind, PacketContent, PacketName, Seed, chaos};
+use wavetank::story::chart::diagram::{EntryLifecycleEventKind as Step, *};
 use wavetank::timeline::Run;
 
 /// Returns a run with random faults.

@@ -10,7 +10,9 @@ fn import_cluster(paths: &[&str]) -> ImportedClusterLog {
     let read = |path: &&str| {
         let mut reader = StreamingLogImporter::new(path.rsplit('/').next().unwrap());
         reader
-            .take(&std::fs::read(format!("{}/tests/data/foreign/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap())
+            .take(
+                &std::fs::read(format!("{}/tests/data/foreign/{path}", env!("CARGO_MANIFEST_DIR"))).unwrap(),
+            )
             .unwrap();
         reader.finish().unwrap()
     };

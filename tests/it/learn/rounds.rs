@@ -35,7 +35,8 @@ fn every_story_ends_as_told_and_its_recording_replays() {
 
 #[test]
 fn rounds_perform_the_actions_that_stored_links_rely_on() {
-    for line in include_str!("../../data/tables/round_digests.txt").lines().filter(|it| !it.starts_with('#')) {
+    for line in include_str!("../../data/tables/round_digests.txt").lines().filter(|it| !it.starts_with('#'))
+    {
         let (digest, script) = line.split_once(' ').unwrap();
         assert_eq!(played(script).run.digest().to_string(), digest, "{script}");
     }

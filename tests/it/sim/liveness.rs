@@ -514,8 +514,8 @@ fn no_leader_is_guaranteed_where_the_newest_log_is_on_a_learner_whose_vote_is_ne
 /// joined.
 #[test]
 fn a_disruptive_voter_needs_pre_vote_even_if_a_removed_server_does_not_know_it() {
-    let recording =
-        Recording::from_json(include_str!("../../data/liveness/unknown_voter.json")).expect("it is a recording");
+    let recording = Recording::from_json(include_str!("../../data/liveness/unknown_voter.json"))
+        .expect("it is a recording");
     let run = Run::replay(&recording).expect("it makes a run");
     assert!(leader(&run).is_none() && term(&run, 9).0 > 30, "S9 keeps starting elections");
     assert_eq!(liveness(&run), None);

@@ -4,6 +4,7 @@
 //! **The x axis shows causal order, not duration.** Each lane keeps the order of its events, and no arrow crosses a label.
 
 pub(super) mod arrow;
+pub mod diagram;
 mod drawing;
 mod highlight;
 mod lanes;

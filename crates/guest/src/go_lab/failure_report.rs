@@ -1,4 +1,7 @@
 //! Writes the report of a Go solution's failed run, with the student's source lines and server numbers.
+//!
+//! The transcript and the recording come from `crate::report`. This adds only what a Go solution has: panics, earlier
+//! findings, and servers that count from 0.
 
 use super::checks::double_vote::{find_double_vote, find_rival_wins};
 use super::checks::findings::TimedFinding;

@@ -1,7 +1,8 @@
 //! Builds the space-time diagram of an imported log: its events in order, and the messages between them.
 //!
 //! No format gives messages an ID. So arrows are inferred from equal contents or from vector clocks, and
-//! marked if uncertain.
+//! marked if uncertain. That is why the chart of a simulated run (`story::chart`) can't draw it: that chart groups events by
+//! their causes and words them from the servers' states, and a log has neither.
 
 use super::cluster_log::{ImportedClusterLog, ImportedMessage, LogFact, LogFactKind, ServerIndex};
 use serde::{Deserialize, Serialize};

@@ -1,7 +1,7 @@
 //! Fades everything in a chart that has nothing to do with what is selected.
 
 use super::{MessageChart, PartSubject};
-use crate::layout::diagram::{EVENTS_MAX, SpaceTimeDiagram, follow};
+use crate::story::chart::diagram::{EVENTS_MAX, SpaceTimeDiagram, follow};
 use wavetank_raft::{Index, Term};
 use wavetank_sim::EventId;
 use wavetank_timeline::Run;

@@ -1,10 +1,10 @@
 //! Orders the lanes by the sides of a partition, and gives each its height.
 
 use super::ChartOptions;
-use crate::layout::diagram::DiagramRow;
 use crate::layout::figure::{FONT_SIZE_MIN, LINE_HEIGHT};
 use crate::layout::history::labels::name_client;
 use crate::layout::text_width::width;
+use crate::story::chart::diagram::DiagramRow;
 use std::collections::BTreeSet;
 use wavetank_base::i18n::say;
 use wavetank_raft::{ServerId, ServerSet};

@@ -7,9 +7,9 @@ use super::moments::Moment;
 use super::repeats::may_repeat;
 use super::space::{Point, Space, slide};
 use super::words;
-use crate::layout::diagram::event_endpoint;
 use crate::layout::figure::{FONT_SIZE_MIN, Label, Rect, Tone};
 use crate::layout::text_width::{cut_end, width};
+use crate::story::chart::diagram::event_endpoint;
 use std::collections::BTreeMap;
 use wavetank_sim::{Event, PacketName};
 

@@ -5,7 +5,7 @@
 use super::arrow::Arrow;
 use super::moments::Moment;
 use crate::account::Deed;
-use crate::layout::diagram::{DiagramRow, event_endpoint};
+use crate::story::chart::diagram::{DiagramRow, event_endpoint};
 use std::collections::BTreeMap;
 use wavetank_raft::MessageBody;
 use wavetank_sim::{EventId, EventKind, PacketContent};

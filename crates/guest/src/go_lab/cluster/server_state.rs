@@ -1,5 +1,8 @@
 //! Tracks one server of a Go solution since its last start, and converts its answers into checkable steps and
 //! simulator state.
+//!
+//! A server that speaks our protocol reports its state and names its timers (`crate::cluster::server_state`). A Go
+//! solution does neither, so this works its state out from what it saves, sends and applies.
 
 use super::state_mirror::{compare_disks, compare_logs};
 use super::wake_schedule::GoServerWakeSchedule;

@@ -1,5 +1,8 @@
 //! Fault runs ("storms" in reports) for a Go solution: those random faults of `wavetank fuzz` that MIT's
 //! labrpc has too, and then a check of recovery.
+//!
+//! Replay and shrinking are shared with `crate::stage_tests::fault_runs`. The faults differ: a lab has no clients, no
+//! duplicates, and no crashes before part C.
 
 use super::liveness_checks::recover;
 use super::split_vote::restart_voters_of_split_vote;

@@ -1,4 +1,7 @@
 //! Measures a Go solution's election timeout, to which all times of its tests are scaled.
+//!
+//! `crate::timing::timeout_probe` reads a timeout off a server's timers. A Go solution shows none, so this watches it
+//! while time passes.
 
 use crate::go_lab::protocol::kit_protocol::{GoKitConnection, GoKitInput, GoKitRunSettings};
 use crate::stage_tests::liveness::SECOND_US;

@@ -51,7 +51,11 @@ const SOURCES: [Source; 8] = [
         "There are two leaders",
     ),
     ("result", open_result, "Election Safety is violated"),
-    ("guest", |place| open(place, &AddressedRun::File(read("../../tests/data/golden/guest.wavetank.json"))), "S1"),
+    (
+        "guest",
+        |place| open(place, &AddressedRun::File(read("../../tests/data/golden/guest.wavetank.json"))),
+        "S1",
+    ),
 ];
 
 #[test]

@@ -44,7 +44,10 @@ impl Logs {
 
     fn of_files(paths: &[impl AsRef<str>]) -> Logs {
         let files = paths.iter().map(AsRef::as_ref).map(|path: &str| {
-            (path.rsplit('/').next().unwrap(), std::fs::read(format!("../../tests/data/foreign/{path}")).unwrap())
+            (
+                path.rsplit('/').next().unwrap(),
+                std::fs::read(format!("../../tests/data/foreign/{path}")).unwrap(),
+            )
         });
         Logs::of_bytes(&Vec::from_iter(files))
     }

@@ -51,7 +51,8 @@ fn round(tab: &Tab, server: &str, command: &str, others: &[&str]) {
 #[test]
 fn every_story_plays_as_written() {
     let tab = Tab::open("?seed=7");
-    for story in std::fs::read_to_string("../../tests/data/tables/scripts.txt").unwrap().split("\n\n").skip(1) {
+    for story in std::fs::read_to_string("../../tests/data/tables/scripts.txt").unwrap().split("\n\n").skip(1)
+    {
         tab.run().open_script(story, None).unwrap();
         let script = tab.run().script().unwrap();
         assert!(script.played.lines()[1..].iter().all(|line| line.status.name() == "played"), "{story}");

@@ -1,4 +1,6 @@
 //! The space-time diagram around the chosen step: a lane for each server, a column for each event, an arrow for each message.
+//!
+//! Unlike the chart of a simulated run, it scrolls through up to 20,000 events and merges none of them.
 
 use super::shared_panel_props::{LEFT, LogViewerSelectionProps};
 use crate::labels::truncate_with_ellipsis;
