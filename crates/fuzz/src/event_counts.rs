@@ -5,7 +5,7 @@ use serde::Serialize;
 use std::collections::BTreeMap;
 use wavetank_check::PropertyChecker;
 use wavetank_raft::{Guard, MessageBody, Payload, Rule, Term, Timer};
-use wavetank_sim::{Action, DropReason, Event, EventKind, PacketContent, RequestOutcome, World};
+use wavetank_sim::{DropReason, Event, EventKind, PacketContent, RequestOutcome, World};
 
 /// Named event counters, sorted by name.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -67,7 +67,7 @@ impl EventCounts {
     pub fn happened(&mut self, event: &Event) {
         let what = match &event.what {
             EventKind::Acted { refused: Some(_), .. } => Some("actions that did nothing"),
-            EventKind::Acted { action, refused: None } => action_counter(action),
+            EventKind::Acted { action, refused: None } => action.counter(),
             EventKind::Delivered { message, content } => {
                 if message.copy > 0 {
                     self.count("second copies that arrived", 1);
@@ -116,37 +116,6 @@ impl EventCounts {
         self.count("terms with a leader", led as u64);
         self.count("leaders due", checker.leaders_due());
     }
-}
-
-fn action_counter(action: &Action) -> Option<&'static str> {
-    Some(match action {
-        Action::Crash { .. } => "crashes",
-        Action::Tear { .. } => "writes torn",
-        Action::Wipe { .. } => "disks wiped",
-        Action::Restart { .. } => "restarts",
-        Action::Pause { .. } => "pauses",
-        Action::Partition { .. } => "partitions",
-        Action::Cut { .. } => "cuts in one direction",
-        Action::LinkPreset { .. } => "link presets",
-        Action::Schedule { .. } => "schedules",
-        Action::SetLink { .. } => "links changed",
-        Action::SetOptions { .. } => "options changed",
-        Action::SetClock { .. } => "clocks set",
-        Action::SetDisk { .. } => "disks changed",
-        Action::StallDisk { .. } => "disks stalled",
-        Action::Workload(_) => "workloads",
-        Action::Send { empty: true, .. } => "heartbeats sent by hand",
-        Action::Fire { .. } => "timers fired by hand",
-        Action::StepDown { .. } => "leaders told to step down",
-        Action::Manual { on: true } => "moments taken in hand",
-        Action::Hold { .. } => "messages held",
-        Action::Deliver { .. } => "messages delivered by hand",
-        Action::Boot { .. } => "servers started",
-        Action::Change { .. } => "changes begun",
-        Action::Transfer { .. } => "transfers begun",
-        Action::Snapshot { .. } => "snapshots taken by hand",
-        _ => return None,
-    })
 }
 
 fn message_counter(content: &PacketContent) -> Option<&'static str> {

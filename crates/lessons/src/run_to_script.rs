@@ -2,9 +2,7 @@
 
 use super::script::LessonCommand;
 use wavetank_console::{ClientRequest, ConsoleShell, ServerRef, WAIT_US_MAX, changed_options, format_time};
-use wavetank_raft::{ConfigChange, ServerSet, Timer};
-use wavetank_sim::kv::Op;
-use wavetank_sim::{Action, ClientId, Endpoint, PacketContent, PacketName, Setup};
+use wavetank_sim::{Action, ClientId, Endpoint, PacketContent, Setup};
 use wavetank_timeline::{Recording, ReplayCursor, Run, RunTimestamp, StartState};
 
 /// Returns the lines of a `start` block for a setup and an initial state.
@@ -103,43 +101,8 @@ pub fn apply_as_line(run: &mut Run, action: &Action, further: Vec<String>) -> Op
     None
 }
 
-/// Returns an action's readable command. The caller must verify it, since a link may carry several messages.
 fn readable_command(action: &Action) -> Option<String> {
-    let handled = |hand: &str, name: &PacketName| Some(format!("{hand} {} {}", name.from, name.to));
-    Some(match action {
-        Action::Crash { server } => format!("kill {server}"),
-        Action::Restart { server } => format!("restart {server}"),
-        Action::Pause { server } => format!("pause {server}"),
-        Action::Resume { server } => format!("resume {server}"),
-        Action::Snapshot { server } => format!("snapshot {server}"),
-        Action::Tear { server } => format!("tear {server}"),
-        Action::Wipe { server } => format!("wipe {server}"),
-        Action::StepDown { server } => format!("state {server} follower"),
-        Action::Fire { server, timer: Timer::Election } => format!("timeout {server}"),
-        Action::Fire { server, timer: Timer::Heartbeat } => format!("heartbeat {server}"),
-        Action::Send { from, to, empty } => format!("send {from} {to}{}", if *empty { " empty" } else { "" }),
-        Action::Deliver { message } => return handled("deliver", message),
-        Action::Drop { message } => return handled("drop", message),
-        Action::Hold { message } => return handled("hold", message),
-        Action::Release { message } => return handled("release", message),
-        Action::Cut { from, to } => format!("cut {from} {to}"),
-        Action::Mend { from, to } => format!("mend {from} {to}"),
-        Action::Partition { groups } => {
-            let group = |group: &ServerSet| group.iter().map(|id| format!("{id} ")).collect::<String>();
-            format!("partition {}", groups.iter().map(group).collect::<Vec<_>>().join("| ")).trim().into()
-        }
-        Action::Heal => "heal".into(),
-        Action::Manual { on } => if *on { "manual" } else { "manual off" }.into(),
-        Action::Boot { server } => format!("boot {server}"),
-        Action::Change { change: ConfigChange::Add(server), at: None } => format!("add {server}"),
-        Action::Change { change: ConfigChange::Remove(server), at: None } => format!("remove {server}"),
-        Action::Change { change: ConfigChange::Leave, at: None } => "leave".into(),
-        Action::Transfer { to, at: None } => format!("transfer {to}"),
-        Action::Propose { server, op: Op::Put { key, value } } => format!("propose {server} {key}={value}"),
-        Action::Submit { op, to, mode, client } => {
-            let from = client.and_then(ClientId::local_server).map(ServerRef::Id);
-            ClientRequest { op: op.clone(), from, to: to.map(ServerRef::Id), mode: *mode }.to_string()
-        }
-        _ => return None,
-    })
+    let Action::Submit { op, to, mode, client } = action else { return action.command() };
+    let from = client.and_then(ClientId::local_server).map(ServerRef::Id);
+    Some(ClientRequest { op: op.clone(), from, to: to.map(ServerRef::Id), mode: *mode }.to_string())
 }

@@ -5,9 +5,7 @@ use wavetank_console::rounds::RoundCommand;
 use wavetank_console::{
     Command, CommandHelp, InFlightMessageAction, MembershipChange, RequestedServerRole, SiteCommand,
 };
-use wavetank_raft::ConfigChange;
 use wavetank_sim::Action;
-use wavetank_sim::kv::Op;
 use wavetank_sim::sites::SiteOperation;
 
 /// Each tool, by the name of its page command, with the commands whose names offer it too. A test checks the
@@ -192,45 +190,6 @@ pub(super) fn may_perform(command: &Command, action: &Action) -> bool {
         | (Command::Calm, Action::Calm)
         | (Command::Workload(_), Action::Workload(_)) => true,
         (Command::Saved(saved), _) => discriminant(&**saved) == discriminant(action),
-        _ => tools_for_command(command).iter().any(|tool| tools_for_action(action).contains(tool)),
-    }
-}
-
-/// Returns the tools that can produce an action. There are none for settings, and for faults that no step can
-/// offer by name.
-pub(super) fn tools_for_action(action: &Action) -> &'static [&'static str] {
-    match action {
-        Action::Submit { op, client: Some(client), .. } if client.is_local() => match op {
-            // A step that offers `write-here` also lets the write field read on each side.
-            Op::Get { .. } => &["read-here", "read-memory", "write-here"],
-            _ => &["write-here"],
-        },
-        Action::Submit { .. } => &["ask", "ask-server"],
-        Action::Propose { .. } => &["propose"],
-        Action::Fire { .. } => &["fire"],
-        Action::Crash { .. } => &["crash"],
-        Action::Restart { .. } => &["restart"],
-        Action::Pause { .. } => &["pause-server"],
-        Action::Resume { .. } => &["resume-server"],
-        Action::StepDown { .. } => &["step-down"],
-        Action::Snapshot { .. } => &["snapshot"],
-        Action::Wipe { .. } => &["wipe"],
-        Action::Tear { .. } => &["tear"],
-        Action::Deliver { .. } => &["deliver"],
-        Action::Drop { .. } => &["drop"],
-        Action::Hold { .. } => &["hold"],
-        Action::Release { .. } => &["release"],
-        Action::Duplicate { .. } => &["duplicate"],
-        Action::Send { .. } => &["send", "send-heartbeat"],
-        Action::Cut { .. } => &["cut-way"],
-        Action::Mend { .. } => &["mend-way"],
-        Action::Partition { .. } => &["partition"],
-        Action::Heal => &["heal"],
-        Action::Manual { .. } => &["manual"],
-        Action::Change { change: ConfigChange::Remove(_), .. } => &["remove"],
-        Action::Change { change: ConfigChange::Leave, .. } => &["leave-joint"],
-        Action::Boot { .. } | Action::Change { .. } => &["add"],
-        Action::Transfer { .. } => &["make-leader"],
-        _ => &[],
+        _ => tools_for_command(command).iter().any(|tool| action.tools().contains(tool)),
     }
 }

@@ -1,18 +1,15 @@
-//! Actions, by which a user or a script changes the simulation, and the reasons for refusing one.
+//! Actions, by which a user or a script changes the simulation.
+//!
+//! **An action describes itself**, so a new kind needs only its effect on the world, its words and its controls elsewhere.
 
-use super::ids::{ClientId, Endpoint, PacketName};
+use super::ids::{ClientId, PacketName};
 use super::link_failure_presets::LinkPreset;
 use super::options::{NetworkLinkOptions, SimOptions};
 use super::scheduled_fault_kinds::ScheduledFaultKind;
 use super::workload::Workload;
 use crate::kv::Op;
 use serde::{Deserialize, Serialize};
-use std::fmt;
-use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_raft::{
-    ConfigChange, Index, MAX_SERVERS, ReadMode, RefusalReason, Rule, Rules, ServerId, ServerSet, Timer,
-    TimerRange,
-};
+use wavetank_raft::{ConfigChange, Index, ReadMode, Rule, Rules, ServerId, ServerSet, Timer, TimerRange};
 
 /// An intervention in the simulation, such as a fault or a client request. An action without a valid target
 /// has no effect, and its event holds the reason.
@@ -273,6 +270,228 @@ impl Action {
         Action::Restart { server }
     }
 
+    /// Returns the server that a fault or a request hits, if the action is of that simple kind.
+    fn server(&self) -> Option<ServerId> {
+        match self {
+            Action::Crash { server }
+            | Action::Restart { server }
+            | Action::Pause { server }
+            | Action::Resume { server }
+            | Action::Fire { server, .. }
+            | Action::StepDown { server }
+            | Action::Propose { server, .. }
+            | Action::Boot { server }
+            | Action::Snapshot { server }
+            | Action::Tear { server }
+            | Action::Wipe { server }
+            | Action::SetClock { server, .. }
+            | Action::SetDisk { server, .. }
+            | Action::StallDisk { server, .. } => Some(*server),
+            _ => None,
+        }
+    }
+
+    /// Returns the server at which the action takes place, if there is one.
+    #[must_use]
+    pub fn target(&self) -> Option<ServerId> {
+        match self {
+            Action::Send { from: server, .. } | Action::Mislead { leader: server, .. } => Some(*server),
+            Action::Submit { to: at, .. } | Action::Transfer { at, .. } | Action::Change { at, .. } => *at,
+            Action::Deliver { message } => message.to.server(),
+            Action::Drop { message }
+            | Action::Hold { message }
+            | Action::Release { message }
+            | Action::Duplicate { message } => message.from.server(),
+            _ => self.server(),
+        }
+    }
+
+    /// Returns the servers that the action names.
+    #[must_use]
+    pub fn servers(&self) -> ServerSet {
+        match self {
+            Action::Submit { to: at, .. } | Action::Change { at, .. } => at.iter().copied().collect(),
+            Action::Transfer { to, at } => at.iter().chain([to]).copied().collect(),
+            Action::Mislead { leader: from, follower: to, .. }
+            | Action::Send { from, to, .. }
+            | Action::Cut { from, to }
+            | Action::Mend { from, to } => [*from, *to].into_iter().collect(),
+            Action::Partition { groups } => groups.iter().fold(ServerSet::EMPTY, |all, group| all.or(*group)),
+            Action::SetLink { from, to, .. } => from.iter().chain(to).copied().collect(),
+            _ => self.server().into_iter().collect(),
+        }
+    }
+
+    /// Returns the tools of a lesson that can produce the action. There are none for settings, and for faults that no
+    /// step can offer by name.
+    #[must_use]
+    pub fn tools(&self) -> &'static [&'static str] {
+        match self {
+            Action::Submit { op, client: Some(client), .. } if client.is_local() => match op {
+                // A step that offers `write-here` also lets the write field read on each side.
+                Op::Get { .. } => &["read-here", "read-memory", "write-here"],
+                _ => &["write-here"],
+            },
+            Action::Submit { .. } => &["ask", "ask-server"],
+            Action::Propose { .. } => &["propose"],
+            Action::Fire { .. } => &["fire"],
+            Action::Crash { .. } => &["crash"],
+            Action::Restart { .. } => &["restart"],
+            Action::Pause { .. } => &["pause-server"],
+            Action::Resume { .. } => &["resume-server"],
+            Action::StepDown { .. } => &["step-down"],
+            Action::Snapshot { .. } => &["snapshot"],
+            Action::Wipe { .. } => &["wipe"],
+            Action::Tear { .. } => &["tear"],
+            Action::Deliver { .. } => &["deliver"],
+            Action::Drop { .. } => &["drop"],
+            Action::Hold { .. } => &["hold"],
+            Action::Release { .. } => &["release"],
+            Action::Duplicate { .. } => &["duplicate"],
+            Action::Send { .. } => &["send", "send-heartbeat"],
+            Action::Cut { .. } => &["cut-way"],
+            Action::Mend { .. } => &["mend-way"],
+            Action::Partition { .. } => &["partition"],
+            Action::Heal => &["heal"],
+            Action::Manual { .. } => &["manual"],
+            Action::Change { change: ConfigChange::Remove(_), .. } => &["remove"],
+            Action::Change { change: ConfigChange::Leave, .. } => &["leave-joint"],
+            Action::Boot { .. } | Action::Change { .. } => &["add"],
+            Action::Transfer { .. } => &["make-leader"],
+            _ => &[],
+        }
+    }
+
+    /// Returns the action as a typed command, unless it is a setting or a client's request. The caller must verify it,
+    /// since a link may carry several messages.
+    #[must_use]
+    pub fn command(&self) -> Option<String> {
+        let handled = |hand: &str, name: &PacketName| Some(format!("{hand} {} {}", name.from, name.to));
+        Some(match self {
+            Action::Crash { server } => format!("kill {server}"),
+            Action::Restart { server } => format!("restart {server}"),
+            Action::Pause { server } => format!("pause {server}"),
+            Action::Resume { server } => format!("resume {server}"),
+            Action::Snapshot { server } => format!("snapshot {server}"),
+            Action::Tear { server } => format!("tear {server}"),
+            Action::Wipe { server } => format!("wipe {server}"),
+            Action::StepDown { server } => format!("state {server} follower"),
+            Action::Fire { server, timer: Timer::Election } => format!("timeout {server}"),
+            Action::Fire { server, timer: Timer::Heartbeat } => format!("heartbeat {server}"),
+            Action::Send { from, to, empty } => {
+                format!("send {from} {to}{}", if *empty { " empty" } else { "" })
+            }
+            Action::Deliver { message } => return handled("deliver", message),
+            Action::Drop { message } => return handled("drop", message),
+            Action::Hold { message } => return handled("hold", message),
+            Action::Release { message } => return handled("release", message),
+            Action::Cut { from, to } => format!("cut {from} {to}"),
+            Action::Mend { from, to } => format!("mend {from} {to}"),
+            Action::Partition { groups } => {
+                let group = |group: &ServerSet| group.iter().map(|id| format!("{id} ")).collect::<String>();
+                format!("partition {}", groups.iter().map(group).collect::<Vec<_>>().join("| ")).trim().into()
+            }
+            Action::Heal => "heal".into(),
+            Action::Manual { on } => if *on { "manual" } else { "manual off" }.into(),
+            Action::Boot { server } => format!("boot {server}"),
+            Action::Change { change: ConfigChange::Add(server), at: None } => format!("add {server}"),
+            Action::Change { change: ConfigChange::Remove(server), at: None } => format!("remove {server}"),
+            Action::Change { change: ConfigChange::Leave, at: None } => "leave".into(),
+            Action::Transfer { to, at: None } => format!("transfer {to}"),
+            Action::Propose { server, op: Op::Put { key, value } } => {
+                format!("propose {server} {key}={value}")
+            }
+            _ => return None,
+        })
+    }
+
+    /// Returns the name under which a fuzzer's report counts such actions, if it does.
+    #[must_use]
+    pub fn counter(&self) -> Option<&'static str> {
+        Some(match self {
+            Action::Crash { .. } => "crashes",
+            Action::Tear { .. } => "writes torn",
+            Action::Wipe { .. } => "disks wiped",
+            Action::Restart { .. } => "restarts",
+            Action::Pause { .. } => "pauses",
+            Action::Partition { .. } => "partitions",
+            Action::Cut { .. } => "cuts in one direction",
+            Action::LinkPreset { .. } => "link presets",
+            Action::Schedule { .. } => "schedules",
+            Action::SetLink { .. } => "links changed",
+            Action::SetOptions { .. } => "options changed",
+            Action::SetClock { .. } => "clocks set",
+            Action::SetDisk { .. } => "disks changed",
+            Action::StallDisk { .. } => "disks stalled",
+            Action::Workload(_) => "workloads",
+            Action::Send { empty: true, .. } => "heartbeats sent by hand",
+            Action::Fire { .. } => "timers fired by hand",
+            Action::StepDown { .. } => "leaders told to step down",
+            Action::Manual { on: true } => "moments taken in hand",
+            Action::Hold { .. } => "messages held",
+            Action::Deliver { .. } => "messages delivered by hand",
+            Action::Boot { .. } => "servers started",
+            Action::Change { .. } => "changes begun",
+            Action::Transfer { .. } => "transfers begun",
+            Action::Snapshot { .. } => "snapshots taken by hand",
+            _ => return None,
+        })
+    }
+
+    /// Whether the action always counts as a move in a challenge: a timeout, a request or the beginning of a fault.
+    #[must_use]
+    pub fn is_move(&self) -> bool {
+        matches!(
+            self,
+            Action::Fire { timer: Timer::Election, .. }
+                | Action::Submit { .. }
+                | Action::Propose { .. }
+                | Action::Crash { .. }
+                | Action::StepDown { .. }
+                | Action::Cut { .. }
+                | Action::Partition { .. }
+                | Action::LinkPreset { .. }
+                | Action::Duplicate { .. }
+                | Action::Change { .. }
+                | Action::Transfer { .. }
+                | Action::Snapshot { .. }
+                | Action::Tear { .. }
+                | Action::Wipe { .. }
+                | Action::SetClock { .. }
+                | Action::SetDisk { .. }
+                | Action::StallDisk { .. }
+                | Action::Schedule { .. }
+                | Action::Workload(_)
+                | Action::Manual { on: false }
+        )
+    }
+
+    /// Whether guests cannot support the action under the options `now`. They implement only Figure 2, choose their own
+    /// messages, and have disks that never fail.
+    #[must_use]
+    pub fn needs_own_code(&self, now: &SimOptions) -> bool {
+        match self {
+            Action::SetOptions { options } => {
+                let SimOptions { link, client_timeout_us, client_attempts, .. } = **options;
+                **options != SimOptions { link, client_timeout_us, client_attempts, ..now.clone() }
+            }
+            Action::Submit { mode, .. } => mode.is_some(),
+            Action::SetRules { .. }
+            | Action::StepDown { .. }
+            | Action::Send { .. }
+            | Action::Mislead { .. }
+            | Action::Boot { .. }
+            | Action::Change { .. }
+            | Action::Transfer { .. }
+            | Action::Snapshot { .. }
+            | Action::Tear { .. }
+            | Action::Wipe { .. }
+            | Action::SetDisk { .. }
+            | Action::StallDisk { .. } => true,
+            _ => false,
+        }
+    }
+
     /// Whether Raft does not claim to tolerate this action (D3.8), so that no property is guaranteed
     /// afterwards.
     #[must_use]
@@ -309,163 +528,3 @@ impl Action {
         }
     }
 }
-
-/// Why an action would do nothing.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]
-pub enum ActionRefusal {
-    /// There is no such server in this cluster.
-    NoSuchServer {
-        /// The requested server.
-        server: ServerId,
-        /// The cluster's size.
-        servers: u8,
-    },
-    /// The server has crashed.
-    Down {
-        /// The server's id.
-        server: ServerId,
-    },
-    /// The server is running.
-    Up {
-        /// The server's id.
-        server: ServerId,
-    },
-    /// The server is paused.
-    Paused {
-        /// The server's id.
-        server: ServerId,
-    },
-    /// The server is not paused.
-    NotPaused {
-        /// The server's id.
-        server: ServerId,
-    },
-    /// The server has no such timer running.
-    NoTimer {
-        /// The server's id.
-        server: ServerId,
-        /// The requested timer.
-        timer: Timer,
-    },
-    /// The server is already a follower.
-    Follows {
-        /// The server's id.
-        server: ServerId,
-    },
-    /// The server does not lead, so it takes no commands.
-    NotLeader {
-        /// The server's id.
-        server: ServerId,
-    },
-    /// The server has no request to send to that peer.
-    NothingToSend {
-        /// The server's id.
-        server: ServerId,
-        /// The intended receiver.
-        peer: ServerId,
-    },
-    /// No message of this name is in flight.
-    NoSuchMessage {
-        /// The message's name.
-        message: PacketName,
-    },
-    /// The message is held already.
-    Held {
-        /// The message's name.
-        message: PacketName,
-    },
-    /// The message is not held.
-    NotHeld {
-        /// The message's name.
-        message: PacketName,
-    },
-    /// A client's connection does not duplicate messages.
-    ClientLink,
-    /// The message's receiver is down or paused.
-    ReceiverGone {
-        /// The unavailable receiver.
-        receiver: Endpoint,
-    },
-    /// A server is always connected with itself.
-    SameServer {
-        /// The server's id.
-        server: ServerId,
-    },
-    /// The action needs a leader, and there is none.
-    NoLeader,
-    /// The server has lost its disk, and its id is never used again.
-    Retired {
-        /// The server's id.
-        server: ServerId,
-    },
-    /// The cluster already has the maximum number of servers.
-    Full,
-    /// The server received the request and declined it.
-    Declined {
-        /// The server's id.
-        server: ServerId,
-        /// The server's reason.
-        why: RefusalReason,
-    },
-    /// The run is restricted to Figure 2 of the paper, which has no such thing ([`SimOptions::paper`]).
-    BeyondPaper,
-    /// The world is already in the requested state.
-    Already,
-    /// The action's arguments are invalid.
-    Nonsense {
-        /// What is wrong, and what to do.
-        why: LocalizedText,
-    },
-}
-
-impl ActionRefusal {
-    /// Returns the reason as a clause without a full stop.
-    #[must_use]
-    pub fn said(&self) -> LocalizedText {
-        match self {
-            ActionRefusal::NoSuchServer { server, servers } => {
-                say!("cannot-no-server", server = *server, last = format!("S{servers}"))
-            }
-            ActionRefusal::Down { server } => say!("cannot-while-down", server = *server),
-            ActionRefusal::Up { server } => say!("cannot-while-up", server = *server),
-            ActionRefusal::Paused { server } => say!("cannot-while-paused", server = *server),
-            ActionRefusal::NotPaused { server } => say!("cannot-resume", server = *server),
-            ActionRefusal::NoTimer { server, timer: Timer::Election } => {
-                say!("cannot-fire-election", server = *server)
-            }
-            ActionRefusal::NoTimer { server, timer: Timer::Heartbeat } => {
-                say!("cannot-fire-heartbeat", server = *server)
-            }
-            ActionRefusal::NoTimer { server, .. } => say!("cannot-fire", server = *server),
-            ActionRefusal::Follows { server } => say!("cannot-step-down", server = *server),
-            ActionRefusal::NotLeader { server } => say!("cannot-take-command", server = *server),
-            ActionRefusal::NothingToSend { server, peer } => {
-                say!("cannot-send", server = *server, peer = *peer, itself = server == peer)
-            }
-            ActionRefusal::NoSuchMessage { message } => say!("cannot-no-message", message = *message),
-            ActionRefusal::Held { message } => say!("cannot-hold", message = *message),
-            ActionRefusal::NotHeld { message } => say!("cannot-release", message = *message),
-            ActionRefusal::ClientLink => say!("cannot-duplicate-of-client"),
-            ActionRefusal::ReceiverGone { receiver } => say!("cannot-receive", receiver = *receiver),
-            ActionRefusal::SameServer { server } => say!("cannot-cut-itself", server = *server),
-            ActionRefusal::NoLeader => say!("cannot-without-leader"),
-            ActionRefusal::Retired { server } => say!("cannot-return", server = *server),
-            ActionRefusal::Full => say!("cannot-add", last = format!("S{MAX_SERVERS}")),
-            ActionRefusal::Declined { server, why } => {
-                say!("cannot-declined", server = *server, why = why.said())
-            }
-            ActionRefusal::BeyondPaper => say!("cannot-beyond-paper"),
-            ActionRefusal::Already => say!("cannot-already"),
-            ActionRefusal::Nonsense { why } => why.clone(),
-        }
-    }
-}
-
-impl fmt::Display for ActionRefusal {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.said().fmt(f)
-    }
-}
-
-impl std::error::Error for ActionRefusal {}

@@ -1,6 +1,7 @@
 //! Events, which record each step of the simulation, and the hash that fingerprints a run.
 
-use super::action::{Action, ActionRefusal};
+use super::action::Action;
+use super::action_refusal::ActionRefusal;
 use super::ids::{ClientId, PacketName};
 use super::link_failure_presets::CutLinks;
 use super::options::SimOptions;

@@ -9,6 +9,7 @@
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
 mod action;
+mod action_refusal;
 pub mod chaos;
 pub(crate) mod client;
 mod disk;
@@ -33,7 +34,8 @@ pub mod sites;
 mod workload;
 mod world;
 
-pub use action::{Action, ActionRefusal, CLOCK_PPM_MAX, CLOCK_PPM_MIN};
+pub use action::{Action, CLOCK_PPM_MAX, CLOCK_PPM_MIN};
+pub use action_refusal::ActionRefusal;
 pub use client::{ActiveRequest, Client, QUEUE_MAX, QueuedRequest};
 pub use disk::{Disk, PendingWrite};
 pub use event::{

@@ -320,7 +320,7 @@ impl TermHistory {
         }
 
         if let EventKind::Acted { action, refused } = &event.what {
-            let server = event.server.or_else(|| action_target_server(action));
+            let server = event.server.or_else(|| action.target());
             self.mark(
                 event.at_us,
                 match event.is_scheduled() {
@@ -442,45 +442,4 @@ fn lane_state(summary: &ServerSummary, retired: bool) -> ServerStatusRoleTerm {
         (true, false) => ServerProcessStatus::Up,
     };
     ServerStatusRoleTerm { life, role: summary.role, term: summary.term }
-}
-
-/// Returns the server that an action concerns, for events that name none.
-fn action_target_server(action: &Action) -> Option<ServerId> {
-    match action {
-        Action::Crash { server }
-        | Action::Restart { server }
-        | Action::Pause { server }
-        | Action::Resume { server }
-        | Action::Fire { server, .. }
-        | Action::StepDown { server }
-        | Action::Propose { server, .. }
-        | Action::Boot { server }
-        | Action::Snapshot { server }
-        | Action::Tear { server }
-        | Action::Wipe { server }
-        | Action::SetClock { server, .. }
-        | Action::SetDisk { server, .. }
-        | Action::StallDisk { server, .. } => Some(*server),
-        Action::Send { from, .. } => Some(*from),
-        Action::Mislead { leader, .. } => Some(*leader),
-        Action::Submit { to, .. } => *to,
-        Action::Transfer { at, .. } | Action::Change { at, .. } => *at,
-        Action::Deliver { message } => message.to.server(),
-        Action::Drop { message }
-        | Action::Hold { message }
-        | Action::Release { message }
-        | Action::Duplicate { message } => message.from.server(),
-        Action::Cut { .. }
-        | Action::Mend { .. }
-        | Action::Partition { .. }
-        | Action::Heal
-        | Action::SetLink { .. }
-        | Action::SetOptions { .. }
-        | Action::SetRules { .. }
-        | Action::Manual { .. }
-        | Action::LinkPreset { .. }
-        | Action::Schedule { .. }
-        | Action::Calm
-        | Action::Workload(_) => None,
-    }
 }

@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_raft::Unobserved;
 use wavetank_sim::guest_server_interface::{GuestDriver, GuestStepInput, GuestStepResult};
-use wavetank_sim::{Action, ActionRefusal, DynEventSink, EventId, SimOptions, World};
+use wavetank_sim::{Action, ActionRefusal, DynEventSink, EventId};
 
 impl Timeline {
     /// Sets whether the guests' code is running. If not, their run can be replayed but not changed.
@@ -71,7 +71,7 @@ impl Timeline {
         let world = &self.run.world;
         match world.check_own_code() {
             Err(_) if !self.is_live => Err(ActionRefusal::Nonsense { why: say!("cannot-with-guests") }),
-            Err(why) if needs_own_code(world, action) => Err(ActionRefusal::Nonsense { why }),
+            Err(why) if action.needs_own_code(world.options()) => Err(ActionRefusal::Nonsense { why }),
             _ => Ok(()),
         }
     }
@@ -114,30 +114,5 @@ impl GuestDriver for GuestCallDetector {
     fn step(&self, _: &GuestStepInput) -> Option<GuestStepResult> {
         self.0.store(true, Ordering::Relaxed);
         None
-    }
-}
-
-/// Whether guests cannot support the action. They implement only Figure 2, choose their own messages, and
-/// have disks that never fail.
-fn needs_own_code(world: &World, action: &Action) -> bool {
-    match action {
-        Action::SetOptions { options } => {
-            let SimOptions { link, client_timeout_us, client_attempts, .. } = **options;
-            **options != SimOptions { link, client_timeout_us, client_attempts, ..world.options().clone() }
-        }
-        Action::Submit { mode, .. } => mode.is_some(),
-        Action::SetRules { .. }
-        | Action::StepDown { .. }
-        | Action::Send { .. }
-        | Action::Mislead { .. }
-        | Action::Boot { .. }
-        | Action::Change { .. }
-        | Action::Transfer { .. }
-        | Action::Snapshot { .. }
-        | Action::Tear { .. }
-        | Action::Wipe { .. }
-        | Action::SetDisk { .. }
-        | Action::StallDisk { .. } => true,
-        _ => false,
     }
 }

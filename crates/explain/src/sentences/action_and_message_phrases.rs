@@ -5,8 +5,7 @@ use super::formatting::{format_command, format_entry_range, format_request, memb
 use super::sentence_builder::{EventSentenceBuilder, begin_sentence};
 use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use wavetank_raft::{
-    ConfigChange, Configuration, Entries, Index, Message, MessageBody, ReadMode, Rules, ServerId, ServerSet,
-    Timer,
+    ConfigChange, Configuration, Entries, Index, Message, MessageBody, ReadMode, Rules, ServerId, Timer,
 };
 use wavetank_sim::options::{OptionFieldAccessor, OptionSpec};
 use wavetank_sim::{Action, CutLinks, DropReason, PacketContent, PacketName, ScheduledFaultKind, SimOptions};
@@ -290,48 +289,6 @@ fn message_phrase(message: &Message) -> LocalizedText {
 fn append_entries_phrase(prev: Index, some: &Entries) -> LocalizedText {
     let entries = format_entry_range(prev.next(), Index(prev.0 + some.len() as u64));
     say!("deed-message-append", entries)
-}
-
-/// The servers that an action names.
-pub(super) fn servers_of(action: &Action) -> ServerSet {
-    match action {
-        Action::Crash { server }
-        | Action::Restart { server }
-        | Action::Pause { server }
-        | Action::Resume { server }
-        | Action::Fire { server, .. }
-        | Action::StepDown { server }
-        | Action::Boot { server }
-        | Action::Snapshot { server }
-        | Action::Tear { server }
-        | Action::Wipe { server }
-        | Action::SetClock { server, .. }
-        | Action::SetDisk { server, .. }
-        | Action::StallDisk { server, .. }
-        | Action::Propose { server, .. } => [*server].into_iter().collect(),
-        Action::Change { at, .. } => at.iter().copied().collect(),
-        Action::Transfer { to, at } => at.iter().chain([to]).copied().collect(),
-        Action::Mislead { leader, follower, .. } => [*leader, *follower].into_iter().collect(),
-        Action::Send { from, to, .. } | Action::Cut { from, to } | Action::Mend { from, to } => {
-            [*from, *to].into_iter().collect()
-        }
-        Action::Partition { groups } => groups.iter().fold(ServerSet::EMPTY, |all, group| all.or(*group)),
-        Action::SetLink { from, to, .. } => from.iter().chain(to).copied().collect(),
-        Action::Submit { to, .. } => to.iter().copied().collect(),
-        Action::Drop { .. }
-        | Action::Deliver { .. }
-        | Action::Hold { .. }
-        | Action::Release { .. }
-        | Action::Duplicate { .. }
-        | Action::Heal
-        | Action::LinkPreset { .. }
-        | Action::Schedule { .. }
-        | Action::Calm
-        | Action::Workload(_)
-        | Action::SetOptions { .. }
-        | Action::SetRules { .. }
-        | Action::Manual { .. } => ServerSet::EMPTY,
-    }
 }
 
 /// The message that an action names.

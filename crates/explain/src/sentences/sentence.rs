@@ -217,7 +217,7 @@ fn concerned_servers(event: &Event, text: &LocalizedText) -> ServerSet {
 
 fn action_targets(event: &Event) -> ServerSet {
     match &event.what {
-        EventKind::Acted { action, .. } => action_and_message_phrases::servers_of(action),
+        EventKind::Acted { action, .. } => action.servers(),
         _ => ServerSet::EMPTY,
     }
 }

@@ -1,7 +1,7 @@
 //! Runs the tests of a part of the Go lab in parallel. The result does not depend on the number of threads.
 //!
-//! Unlike `crate::suite`, it has no step tests or scenarios, which need to fire a server's timers. It also counts the
-//! runs in which a finding occurs, since a Go solution may go on after one.
+//! Unlike `crate::suite`, it has no step tests or scenarios, which need to fire a server's timers. It also compares
+//! the errors of several runs, and reports the least ambiguous.
 
 use super::checks::findings::{RunFindings, TimedFinding};
 use super::cluster::host::GoSolutionUnderTest;

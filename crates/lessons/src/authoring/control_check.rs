@@ -3,7 +3,6 @@
 use super::playable_steps::list_playable_steps;
 use crate::line_roles::StepPart;
 use crate::script::is_bounded;
-use crate::tools_for_actions::tools_for_action;
 use crate::{Lesson, LessonButtonOrSlider, LessonError, LessonScript};
 use wavetank_base::i18n::say;
 use wavetank_console::Command;
@@ -82,7 +81,5 @@ fn has_tool(action: &Action, tools: &[String]) -> bool {
     let offers = |name: &str| tools.iter().any(|tool| tool == name);
     // `write-here` reads only through the buttons of the tool `write`.
     let is_read = matches!(action, Action::Submit { op: Op::Get { .. }, .. });
-    tools_for_action(action)
-        .iter()
-        .any(|tool| offers(tool) && (!is_read || *tool != "write-here" || offers("ask")))
+    action.tools().iter().any(|tool| offers(tool) && (!is_read || *tool != "write-here" || offers("ask")))
 }

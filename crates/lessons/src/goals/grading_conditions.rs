@@ -1,6 +1,6 @@
 //! The conditions under which the goals of a step count, for grades and for the best result in a challenge.
 
-use crate::tools_for_actions::{may_perform, tools_for_action};
+use crate::tools_for_actions::may_perform;
 use crate::{GoalTracker, Lesson, LessonError, LessonScript};
 use std::mem::{Discriminant, discriminant};
 use wavetank_check::goal::Goal;
@@ -124,8 +124,7 @@ impl LessonTask {
                 None
             }
             _ => {
-                let offered =
-                    self.tools.as_ref()?.iter().any(|tool| tools_for_action(action).contains(&tool.as_str()));
+                let offered = self.tools.as_ref()?.iter().any(|tool| action.tools().contains(&tool.as_str()));
                 (!offered).then_some(RunDisqualificationReason::Tools)
             }
         }

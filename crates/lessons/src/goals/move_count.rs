@@ -1,7 +1,7 @@
 //! Counts a learner's actions in moves, the unit in which challenges are scored and the search counts its
 //! steps.
 
-use wavetank_raft::{Effect, Message, ServerId, Timer};
+use wavetank_raft::{Effect, Message, ServerId};
 use wavetank_sim::{Action, PacketContent, PacketName, World};
 use wavetank_timeline::Run;
 
@@ -12,31 +12,12 @@ use wavetank_timeline::Run;
 pub(crate) fn move_cost(run: &Run, action: &Action) -> u32 {
     match action {
         _ if run.world().check(action).is_err() => 0,
-        Action::Fire { timer: Timer::Election, .. }
-        | Action::Submit { .. }
-        | Action::Propose { .. }
-        | Action::Crash { .. }
-        // The search models stepping down as a crash.
-        | Action::StepDown { .. } => 1,
         Action::Deliver { message } => delivery_cost(run, *message),
-        Action::Cut { .. }
-        | Action::Partition { .. }
-        | Action::LinkPreset { .. }
-        | Action::Duplicate { .. }
-        | Action::Change { .. }
-        | Action::Transfer { .. }
-        | Action::Snapshot { .. }
-        | Action::Tear { .. }
-        | Action::Wipe { .. }
-        | Action::SetClock { .. }
-        | Action::SetDisk { .. }
-        | Action::StallDisk { .. }
-        | Action::Schedule { .. }
-        | Action::Workload(_)
-        | Action::Manual { on: false } => 1,
         // In manual mode, these achieve no more than leaving the message or the server alone.
-        Action::Drop { .. } | Action::Hold { .. } | Action::Pause { .. } => u32::from(!run.world().is_manual()),
-        _ => 0,
+        Action::Drop { .. } | Action::Hold { .. } | Action::Pause { .. } => {
+            u32::from(!run.world().is_manual())
+        }
+        _ => action.is_move().into(),
     }
 }
 

@@ -1,7 +1,6 @@
 //! The moves that a step's tools and buttons offer.
 
 use super::Lookahead;
-use crate::tools_for_actions::tools_for_action;
 use wavetank_raft::Timer;
 use wavetank_sim::Action;
 use wavetank_sim::kv::Op;
@@ -22,7 +21,7 @@ impl Lookahead<'_> {
         let able = match action {
             Action::Send { empty: false, .. } => &["send"],
             Action::Send { empty: true, .. } => &["send-heartbeat"],
-            _ => tools_for_action(action),
+            _ => action.tools(),
         };
         self.step.tools.as_ref().is_none_or(|tools| tools.iter().any(|tool| able.contains(&tool.as_str())))
     }

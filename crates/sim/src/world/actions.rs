@@ -1,7 +1,8 @@
 //! Validates actions and applies them to the world.
 
 use super::{EventDraft, World, WorldObserver};
-use crate::action::{Action, ActionRefusal, CLOCK_PPM_MAX, CLOCK_PPM_MIN};
+use crate::action::{Action, CLOCK_PPM_MAX, CLOCK_PPM_MIN};
+use crate::action_refusal::ActionRefusal;
 use crate::client::{QUEUE_MAX, QueuedRequest};
 use crate::disk::Disk;
 use crate::event::{self, Event, EventId, EventKind};

@@ -1,7 +1,8 @@
 //! Runs fault schedules: picks each fault's target, injects it, and undoes it later.
 
 use super::{World, WorldObserver};
-use crate::action::{Action, ActionRefusal};
+use crate::action::Action;
+use crate::action_refusal::ActionRefusal;
 use crate::event::{EventId, EventKind};
 use crate::fault_schedule::{DueFaultOrRecovery, PeriodicFaultSchedule, ScheduledRecovery};
 use crate::ids::Endpoint;
