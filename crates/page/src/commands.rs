@@ -153,7 +153,7 @@ pub enum OfferedIn {
 
 impl OfferedIn {
     fn includes(self, run_store: &RunStore) -> bool {
-        self == OfferedIn::AnyMode || (self == OfferedIn::Script) == run_store.has_script()
+        self == OfferedIn::AnyMode || (self == OfferedIn::Script) == run_store.scripts().has_script()
     }
 }
 
@@ -367,7 +367,7 @@ impl PageCommand {
     #[must_use]
     pub fn is_quick(&self, context: &CommandContext) -> bool {
         match self.is_quick_in_script {
-            Some(is_quick) if context.run_store.has_script() => is_quick,
+            Some(is_quick) if context.run_store.scripts().has_script() => is_quick,
             _ => (self.is_quick_action)(context),
         }
     }

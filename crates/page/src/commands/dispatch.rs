@@ -71,7 +71,8 @@ fn write_or_apply<G, T>(
     write: impl FnOnce(G) -> T,
     apply: impl FnOnce(G) -> T,
 ) -> T {
-    run_store.as_one_gesture(|| if run_store.has_script() { write(gesture) } else { apply(gesture) })
+    run_store
+        .as_one_gesture(|| if run_store.scripts().has_script() { write(gesture) } else { apply(gesture) })
 }
 
 /// Adds an action to the open script.
@@ -81,7 +82,7 @@ fn write_action(run_store: &RunStore, action: &Action) -> Result<EventId, Action
         run.world().check(action).map(|()| (EventId(run.world().events()), moves::write_action(run, action)))
     })?;
     let line = line.ok_or_else(|| ActionRefusal::Nonsense { why: say!("what-if-no-line") })?;
-    run_store.add_lines(&line).map(|()| event).map_err(refuse)
+    run_store.scripts().add_lines(&line).map(|()| event).map_err(refuse)
 }
 
 /// Like [`try_dispatch`], but shows a refusal as a notice.
@@ -157,7 +158,7 @@ pub fn execute_console_line(
         |execute| {
             let mut has_acted = false;
             let answers = execute(&mut run_store.with_run(Run::clone), &mut |_, _| has_acted = true);
-            let added = if has_acted { run_store.add_lines(line) } else { Ok(()) };
+            let added = if has_acted { run_store.scripts().add_lines(line) } else { Ok(()) };
             added.map_or_else(|why| vec![ConsoleOutput::Error(why)], |()| answers)
         },
         |execute| run_store.apply_actions(execute),

@@ -305,8 +305,8 @@ pub const COMMANDS: &[PageCommand] = &[
 fn end_mode(context: &CommandContext) -> bool {
     if context.page.partition.is_some() {
         context.page.dispatch(PageStateChange::Partition(false));
-    } else if context.run_store.draft().is_some() {
-        context.run_store.set_draft(None);
+    } else if context.run_store.scripts().draft().is_some() {
+        context.run_store.scripts().set_draft(None);
     } else if context.page.layout == PageDisplayMode::Present {
         context.page.dispatch(PageStateChange::Present(false));
     } else if context.run_store.selection().get().is_some() {

@@ -15,7 +15,7 @@ const SPEED_FACTOR: f64 = 1.3;
 /// Whether the run's actions are the user's to remove. Those of a lesson or an example are not, and a guest's recorded steps
 /// depend on them.
 fn owns_actions(context: &CommandContext, _: CommandTarget) -> bool {
-    let is_given = context.run_store.has_recorded_walkthrough();
+    let is_given = context.run_store.walkthroughs().has_recorded_walkthrough();
     !is_lesson(context.run_store) && !is_given && !context.run_store.has_guests()
 }
 
@@ -49,7 +49,9 @@ pub const COMMANDS: &[PageCommand] = &[
         label: Fixed(|| say!("act-step-back")),
         hint: Fixed(|| say!("act-step-back-hint")),
         icon: Some(|_| BACK_ICON),
-        disabled_if: |context, _| context.run_store.is_at_start().then(|| say!("act-at-start")),
+        disabled_if: |context, _| {
+            context.run_store.walkthroughs().is_at_start().then(|| say!("act-at-start"))
+        },
         effect: Callback(|context, _| context.run_store.step_back()),
         ..DEFAULTS
     },
@@ -63,6 +65,7 @@ pub const COMMANDS: &[PageCommand] = &[
         disabled_if: |context, _| {
             context
                 .run_store
+                .walkthroughs()
                 .walkthrough()
                 .is_some_and(|view| view.is_at_last())
                 .then(|| say!("act-no-next-step"))
@@ -126,8 +129,8 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "previous-step",
         hint: Fixed(|| say!("act-previous-step-hint")),
         location: CommandButtonLocation::Programs,
-        effect: Callback(|context, _| match context.run_store.count_numbered() {
-            Some((done, _)) => context.run_store.show_numbered(done.saturating_sub(1)),
+        effect: Callback(|context, _| match context.run_store.walkthroughs().count_numbered() {
+            Some((done, _)) => context.run_store.walkthroughs().show_numbered(done.saturating_sub(1)),
             None => context.run_store.go_to(JumpEventKind::Event, false),
         }),
         ..DEFAULTS
@@ -137,11 +140,14 @@ pub const COMMANDS: &[PageCommand] = &[
         hint: Fixed(|| say!("act-next-step-hint")),
         location: CommandButtonLocation::Programs,
         disabled_if: |context, _| {
-            let is_last =
-                context.run_store.count_numbered().is_some_and(|(done, all)| done > 0 && done == all);
+            let is_last = context
+                .run_store
+                .walkthroughs()
+                .count_numbered()
+                .is_some_and(|(done, all)| done > 0 && done == all);
             is_last.then(|| say!("act-no-next-step"))
         },
-        effect: Callback(|context, _| context.run_store.next_numbered()),
+        effect: Callback(|context, _| context.run_store.walkthroughs().next_numbered()),
         ..DEFAULTS
     },
     PageCommand {

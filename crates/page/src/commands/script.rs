@@ -77,7 +77,7 @@ pub const COMMANDS: &[PageCommand] = &[
         label: Fixed(|| say!("act-split-vote")),
         hint: Fixed(|| say!("act-split-vote-hint")),
         effect: Callback(|context, _| match context.run_store.with_run(moves::split_vote) {
-            Some(lines) => context.run_store.add_lines_or_warn(&lines),
+            Some(lines) => context.run_store.scripts().add_lines_or_warn(&lines),
             None => context.run_store.notify(NoticeKind::Note, say!("what-if-no-split")),
         }),
         ..IN_SCRIPT
@@ -87,7 +87,7 @@ pub const COMMANDS: &[PageCommand] = &[
         label: Fixed(|| say!("act-crash-before-answer")),
         hint: Fixed(|| say!("act-crash-before-answer-hint")),
         effect: Callback(|context, _| match context.run_store.with_run(moves::crash_before_answer) {
-            Some(lines) => context.run_store.add_lines_or_warn(&lines),
+            Some(lines) => context.run_store.scripts().add_lines_or_warn(&lines),
             None => context.run_store.notify(NoticeKind::Note, say!("what-if-no-request")),
         }),
         ..IN_SCRIPT
@@ -98,7 +98,7 @@ pub const COMMANDS: &[PageCommand] = &[
         label: Fixed(|| say!("act-retry-request")),
         hint: Fixed(|| say!("act-retry-request-hint")),
         effect: Callback(|context, _| match context.run_store.with_run(moves::retry) {
-            Some(lines) => context.run_store.add_lines_or_warn(&lines),
+            Some(lines) => context.run_store.scripts().add_lines_or_warn(&lines),
             None => context.run_store.notify(NoticeKind::Note, say!("what-if-no-request")),
         }),
         ..IN_SCRIPT
@@ -107,7 +107,7 @@ pub const COMMANDS: &[PageCommand] = &[
         name: "let-time-run",
         label: Fixed(|| say!("act-let-time-run")),
         hint: Fixed(|| say!("act-let-time-run-hint")),
-        effect: Callback(|context, _| context.run_store.let_time_run()),
+        effect: Callback(|context, _| context.run_store.scripts().let_time_run()),
         ..IN_SCRIPT
     },
 ];
@@ -126,18 +126,18 @@ fn can_continue(context: &CommandContext) -> bool {
 fn begin_draft(context: &CommandContext, on: CommandTarget, kind: RoundKind) {
     if let CommandTarget::Server(server) = on {
         context.run_store.selection().set(None);
-        context.run_store.set_draft(Some(RoundDraft { server, kind, chosen: ServerSet::EMPTY }));
+        context.run_store.scripts().set_draft(Some(RoundDraft { server, kind, chosen: ServerSet::EMPTY }));
     }
 }
 
 /// Begins with the typed state that is on the screen, or else with an empty cluster.
 fn open_first_script(context: &CommandContext) {
     // An example's state and its rules stay with the example.
-    if context.page.latest().screen.is_example() && context.run_store.has_walkthrough() {
+    if context.page.latest().screen.is_example() && context.run_store.walkthroughs().has_walkthrough() {
         return open_first_script(&CommandContext { run_store: &context.page.enter_explore(), ..*context });
     }
-    if context.run_store.has_script() {
-        context.run_store.edit_script();
+    if context.run_store.scripts().has_script() {
+        context.run_store.scripts().edit_script();
         return context.page.dispatch(PageStateChange::Tools(false));
     }
     let moment = can_continue(context).then(|| context.run_store.with_run(start::from_moment));
@@ -153,7 +153,7 @@ fn open_first_script(context: &CommandContext) {
 
 /// Opens a script in Explore, in the place of whatever the sidebar shows.
 pub fn open_script(page: &PageHandle, text: &str, moment: Option<String>) {
-    match page.enter_explore().open_script(text, moment) {
+    match page.enter_explore().scripts().open_script(text, moment) {
         Ok(()) => page.dispatch(PageStateChange::Tools(false)),
         Err(why) => page.warn(why),
     }

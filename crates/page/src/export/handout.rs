@@ -129,6 +129,7 @@ impl HandoutRunExcerpt {
         let (now, all) = run_store.with_run(|run| (run.world().events(), run.actions().len()));
         let since = |event: u64| run_store.with_timeline(|timeline| timeline.trace(event, now, EVENTS_MAX));
         let step = run_store
+            .walkthroughs()
             .walkthrough()
             .and_then(|shown| Some(shown.steps.get(shown.done.checked_sub(2)?)?.until));
         let last = step.map_or(ACTIONS, |event| {

@@ -76,7 +76,7 @@ fn use_language(page: &PageHandle) -> &'static str {
     let page = page.clone();
     use_effect_with(code, move |code| {
         if before.replace(code) != *code {
-            page.own_run_store().translate_walkthrough();
+            page.own_run_store().walkthroughs().translate_walkthrough();
             if let ScreenRoute::Example(name) = &page.screen {
                 examples::open(&page, name, Opening::Addressed);
             }

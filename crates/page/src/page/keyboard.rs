@@ -73,10 +73,10 @@ fn name_of(event: &KeyboardEvent, is_presenting: bool) -> String {
 /// Asks the embedding page to change its slide, when paging past the first or last step. Returns whether the
 /// request was sent.
 fn forward_to_parent_page(page: &PageHandle, name: &str) -> bool {
-    let (is_first, is_last) = match page.run_store().walkthrough() {
+    let (is_first, is_last) = match page.run_store().walkthroughs().walkthrough() {
         // A plot has no steps, and a lesson gets here only if it has no further one in this direction.
         _ if matches!(page.screen, ScreenRoute::Lesson(_) | ScreenRoute::Measure(_)) => (true, true),
-        Some(view) => (page.run_store().is_at_start(), view.is_at_last()),
+        Some(view) => (page.run_store().walkthroughs().is_at_start(), view.is_at_last()),
         // A run without steps returns the keys that the slides forwarded to it.
         None if gloo_utils::document().has_focus() == Ok(false) => (true, true),
         None => return false,
@@ -189,7 +189,7 @@ fn select_server(context: &CommandContext, id: ServerId) -> bool {
     if context.page.partition.is_some() {
         context.page.dispatch(PageStateChange::Toggle(id));
     } else {
-        context.run_store.choose_server(id);
+        context.run_store.scripts().choose_server(id);
     }
     true
 }

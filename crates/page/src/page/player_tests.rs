@@ -100,6 +100,7 @@ impl Tab {
     fn caption(&self) -> String {
         let authored = self
             .run()
+            .walkthroughs()
             .walkthrough()
             .and_then(|view| view.authored_caption().map(|it| format!("{} {}", it.headline, it.detail)));
         authored.or_else(|| self.run().caption(None).map(|it| it.text)).unwrap_or_default()

@@ -9,7 +9,6 @@ use crate::screens::explore::{ClusterControls, is_detailed};
 use crate::screens::measure;
 use crate::state::hooks::{use_page, use_page_view, use_view};
 use crate::state::page_state::PageDisplayMode;
-use crate::state::run_store::RunStore;
 use crate::widgets::localized_html::IntoHtml;
 use crate::widgets::notices::Notices;
 use wavetank_base::i18n::say;
@@ -32,7 +31,7 @@ pub fn exit_button(layout: PageDisplayMode) -> Html {
 #[component]
 pub fn PresentationScreen() -> Html {
     let page = use_page();
-    let has_steps = *use_view(RunStore::has_walkthrough);
+    let has_steps = *use_view(|run_store| run_store.walkthroughs().has_walkthrough());
     let is_presented = page.layout == PageDisplayMode::Present;
     let trial_controls = measure::draw_trial_controls(&page);
     // A walkthrough is moved by its steps, and its captions need the room.

@@ -51,7 +51,7 @@ fn call_method(page: &PageHandle, name: &str, argument: &JsValue, options: &JsVa
     // Finish any pending seek, so that scripts never see an intermediate moment.
     run_store.finish_seek();
     if matches!(name, "runFor" | "play") {
-        run_store.end_unnumbered_walkthrough();
+        run_store.walkthroughs().end_unnumbered_walkthrough();
     }
     match name {
         "state" => run_store.with_run(|run| plain(&RunStateDump::of(run))),
@@ -160,10 +160,11 @@ fn script(page: &PageHandle, text: &JsValue) -> JsResult {
         let text =
             text.as_string().ok_or_else(|| error("BAD_ARGUMENT", &say!("what-if-not-text").to_string()))?;
         page.enter_explore()
+            .scripts()
             .open_script(&text, None)
             .map_err(|why| error("BAD_ARGUMENT", &why.to_string()))?;
     }
-    let Some(script) = page.run_store_for_programs().script() else { return Ok(JsValue::NULL) };
+    let Some(script) = page.run_store_for_programs().scripts().script() else { return Ok(JsValue::NULL) };
     let lines = script.played.lines().iter().map(|line| ScriptLineInfo {
         text: &line.text,
         status: line.status.name(),

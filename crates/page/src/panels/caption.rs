@@ -57,7 +57,9 @@ pub fn CaptionPanel(props: &CaptionPanelProps) -> Html {
         let mut latest = latest.borrow_mut();
         let key = (run_store.generation(), since);
         latest.take_if(|(known, _)| {
-            !*pointed || *known != key || run_store.has_walkthrough() && !run_store.is_playing()
+            !*pointed
+                || *known != key
+                || run_store.walkthroughs().has_walkthrough() && !run_store.is_playing()
         });
         let status = latest.get_or_insert_with(|| (key, run_store.caption(since).map(Rc::new))).1.clone();
         status.ok_or_else(|| {
@@ -67,16 +69,19 @@ pub fn CaptionPanel(props: &CaptionPanelProps) -> Html {
 
     // In a walkthrough, the author's caption leads.
     let step = use_page_view(move |run_store, page| {
-        let view = run_store.walkthrough().filter(|_| since.is_none())?;
-        if let Some(draft) = run_store.draft() {
+        let view = run_store.walkthroughs().walkthrough().filter(|_| since.is_none())?;
+        if let Some(draft) = run_store.scripts().draft() {
             let elects = draft.kind == RoundKind::Elect;
             return Some(CaptionText::of_message(&say!("what-if-choose", server = draft.server, elects)));
         }
         match view.done {
-            _ if run_store.is_in_lead_in() => Some(CaptionText::of_message(&say!("panel-caption-lead-in"))),
+            _ if run_store.walkthroughs().is_in_lead_in() => {
+                Some(CaptionText::of_message(&say!("panel-caption-lead-in")))
+            }
             1.. => view.authored_caption().cloned(),
             0 if view.kind == WalkthroughKind::Script => {
-                let opening = run_store.script().and_then(|script| script.played.transcript.opening());
+                let opening =
+                    run_store.scripts().script().and_then(|script| script.played.transcript.opening());
                 opening.or(Some(CaptionText::of_message(&say!(
                     "what-if-begin",
                     is_empty = view.steps.is_empty()
@@ -84,14 +89,17 @@ pub fn CaptionPanel(props: &CaptionPanelProps) -> Html {
             }
             0 if view.is_example() && run_store.is_playing() => Some(CaptionText::default()),
             // A walkthrough of a violation begins in the middle of its run, where the last event says more.
-            0 => (run_store.is_at_start() && run_store.now_us() == 0 && !view.steps.is_empty())
-                .then(|| introduce(&view, page)),
+            0 => {
+                (run_store.walkthroughs().is_at_start() && run_store.now_us() == 0 && !view.steps.is_empty())
+                    .then(|| introduce(&view, page))
+            }
         }
     });
 
     let (CaptionText { headline, detail }, explained) = match (&*step, &*status) {
         (Some(text), status) => {
-            let is_script_line = run_store.script().is_some_and(|it| it.has_outcome() && it.draft.is_none());
+            let is_script_line =
+                run_store.scripts().script().is_some_and(|it| it.has_outcome() && it.draft.is_none());
             (text.clone(), status.clone().ok().filter(|_| is_script_line))
         }
         (None, Err(text)) => (text.clone(), None),

@@ -164,7 +164,11 @@ pub fn open_finding(run_store: &RunStore, caught: &FuzzJobFinding) {
     let until = caught.until.saturating_sub(TOLD_EVENTS);
     let lead_in =
         (until > caught.from).then(|| CaptionText::of_message(&say!("panel-hunt-lead-in")).until(until));
-    let opened =
-        run_store.open_as_walkthrough(caught.recording.clone(), title, Vec::from_iter(lead_in), caught.from);
+    let opened = run_store.walkthroughs().open_as_walkthrough(
+        caught.recording.clone(),
+        title,
+        Vec::from_iter(lead_in),
+        caught.from,
+    );
     report_error(run_store, opened);
 }

@@ -87,7 +87,7 @@ pub fn OnboardingTip() -> Html {
     let name = use_view(move |run_store| {
         let at = skip_completed(run_store, &mut count.borrow_mut());
         // Playback and manual mode show their own instructions.
-        let busy = run_store.walkthrough().is_some() || run_store.is_manual();
+        let busy = run_store.walkthroughs().walkthrough().is_some() || run_store.is_manual();
         // An election or a repair soon ends, so the next tip waits for it.
         if busy || at > 0 && source::is_settling(run_store) {
             return None;

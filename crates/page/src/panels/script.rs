@@ -24,7 +24,7 @@ use yew::prelude::*;
 #[component]
 pub fn ScriptPanel() -> Html {
     let run_store = use_run_store();
-    let view = use_view(|run_store| run_store.script().filter(|view| view.is_editing));
+    let view = use_view(|run_store| run_store.scripts().script().filter(|view| view.is_editing));
     let place = (*view).as_ref().map(|view| (view.done, view.played.lines().len()));
     let list = use_element(place, |list: Element| {
         dom::find(&list, ".failed:is([aria-current] + *)").inspect(scroll_into_view);
@@ -60,7 +60,7 @@ pub fn ScriptPanel() -> Html {
 fn draw_start(run_store: &RunStore, name: &'static str, text: &str) -> Html {
     let (run_store, text) = (run_store.clone(), text.to_owned());
     let onclick = move |_: MouseEvent| {
-        report_error(&run_store, run_store.set_script(&text));
+        report_error(&run_store, run_store.scripts().set_script(&text));
         // The button is about to go. On a touch screen, the field would bring up the keyboard.
         dom::focus(dom::query(".script [data-do=add-line]"));
     };
@@ -103,10 +103,10 @@ struct NewLineFieldProps {
 /// Adds typed or pasted lines. Returns why they are refused.
 fn add(run_store: &RunStore, text: &str) -> Result<(), String> {
     if !text.contains('\n') {
-        return run_store.add_lines(text);
+        return run_store.scripts().add_lines(text);
     }
     let pasted: Result<(), LocalizedText> = match editing::is_script(text) {
-        true => run_store.paste_lines(text),
+        true => run_store.scripts().paste_lines(text),
         false => Err(say!("what-if-no-commands")),
     };
     pasted.map_err(String::from)
@@ -141,7 +141,7 @@ fn NewLineField(props: &NewLineFieldProps) -> Html {
         }
     });
     let show_sample = move || {
-        report_error(&run_store, run_store.set_script(&start::sample()));
+        report_error(&run_store, run_store.scripts().set_script(&start::sample()));
         run_store.notify(NoticeKind::Note, say!("what-if-prose"));
     };
 

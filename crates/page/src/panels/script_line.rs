@@ -39,7 +39,7 @@ pub fn LineEditor(&LineEditorProps { at, ref line, is_current, is_later }: &Line
 
     let commit = Callback::from(clone!([run_store, typed, redraw, old = line.text.clone()], move |()| {
         let Some(new) = typed.take().filter(|new| new.trim() != old) else { return redraw.force_update() };
-        let edited = run_store.edit_line(at, &new);
+        let edited = run_store.scripts().edit_line(at, &new);
         // A refused text stays, to be shortened.
         typed.replace(edited.is_err().then_some(new));
         report_error(&run_store, edited);
@@ -54,10 +54,10 @@ pub fn LineEditor(&LineEditorProps { at, ref line, is_current, is_later }: &Line
             commit.emit(());
         }
     });
-    let show = Callback::from(clone!([run_store], move |()| run_store.show_line(at + 1)));
+    let show = Callback::from(clone!([run_store], move |()| run_store.scripts().show_line(at + 1)));
     let delete = move |event: MouseEvent| {
         event.stop_propagation();
-        report_error(&run_store, run_store.edit_line(at, ""));
+        report_error(&run_store, run_store.scripts().edit_line(at, ""));
         // The last line takes its button with it.
         dom::focus(dom::query(".script [data-do=add-line]"));
     };

@@ -294,8 +294,12 @@ fn draw_found_run(
 }
 
 pub fn open_found_run(run_store: &RunStore, found: &SearchJobResult, title: &str) {
-    let opened =
-        run_store.open_as_walkthrough(found.recording.clone(), title, found.marks.clone(), found.from);
+    let opened = run_store.walkthroughs().open_as_walkthrough(
+        found.recording.clone(),
+        title,
+        found.marks.clone(),
+        found.from,
+    );
     report_error(run_store, opened);
 }
 

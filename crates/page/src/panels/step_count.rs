@@ -14,6 +14,6 @@ pub fn describe_place(view: &WalkthroughView) -> String {
 
 #[component]
 pub fn StepCount() -> Html {
-    let place = use_view(|run_store| run_store.walkthrough().as_ref().map(describe_place));
+    let place = use_view(|run_store| run_store.walkthroughs().walkthrough().as_ref().map(describe_place));
     html! { <span class="step-count">{ (*place).clone() }</span> }
 }

@@ -74,7 +74,7 @@ pub fn ViolationButtons(props: &ViolationButtonsProps) -> Html {
     };
 
     let violation = props.violation.clone();
-    let replay = doing(Box::new(move |run_store| run_store.replay_last_steps(&violation)));
+    let replay = doing(Box::new(move |run_store| run_store.walkthroughs().replay_last_steps(&violation)));
     let property = props.violation.property;
     let shrink = doing(Box::new(move |run_store| {
         job_manager::start(run_store, WorkerJob::Shrink(run_store.recording(), property));
@@ -119,7 +119,7 @@ pub fn replay_with_rules_on(run_store: &RunStore, rules: &[Rule]) -> Result<(), 
         run_store.notify(NoticeKind::Note, say!("panel-no-rule-off"));
         return Ok(());
     }
-    run_store.repair_and_replay(Rules::without(&wanted))
+    run_store.walkthroughs().repair_and_replay(Rules::without(&wanted))
 }
 
 /// Whether [`ShrinkPanel`] has anything to show.
@@ -166,7 +166,7 @@ pub fn ShrinkPanel() -> Html {
         job_manager::cancel(&run_store);
         report_error(
             &run_store,
-            run_store.open_as_walkthrough(recording.clone(), title.clone(), Vec::new(), 0),
+            run_store.walkthroughs().open_as_walkthrough(recording.clone(), title.clone(), Vec::new(), 0),
         );
     };
 

@@ -189,7 +189,7 @@ fn run_button(
         let shown = shown.clone();
         report_error(
             &run_store,
-            run_store.open_as_walkthrough(shown.recording, title, shown.marks, shown.from),
+            run_store.walkthroughs().open_as_walkthrough(shown.recording, title, shown.marks, shown.from),
         );
     });
     html! { <p><button type="button" class="button primary" data-do="show-run" {onclick} title={say!("ask-run-hint").to_string()}>{ say!("ask-run").into_html() }</button></p> }

@@ -69,6 +69,27 @@ pub struct ClusterPanelProps {
     pub surroundings: Surroundings,
 }
 
+/// What the picture of the cluster is for.
+#[derive(Clone, Copy)]
+enum ClusterMode<'a> {
+    /// Explore, with messages that travel.
+    Running,
+    /// Explore, with messages that wait in inboxes.
+    Manual,
+    /// A lesson's step, which chooses what is shown and has its own tools.
+    Lesson(&'a LessonDisplaySettings),
+}
+
+impl ClusterPanelProps {
+    fn mode(&self) -> ClusterMode<'_> {
+        match &self.layers {
+            Some(layers) => ClusterMode::Lesson(layers),
+            None if self.layout.has_inboxes => ClusterMode::Manual,
+            None => ClusterMode::Running,
+        }
+    }
+}
+
 /// Draws the cluster, and lets the user select servers, links and messages, drag servers, and cut links.
 #[component]
 pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
@@ -76,14 +97,16 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
     let page = use_page();
     let view = use_view_of(run_store.clone(), props.clone(), source::read_cluster);
     let subject = use_view_of(run_store.clone(), props.layers.clone(), read_subject);
-    let draft = *use_view(RunStore::draft);
+    let draft = *use_view(|run_store| run_store.scripts().draft());
     let geometry = view.geometry;
     let room = props.layout.size;
-    // A lesson has its own tools, and inboxes take the buttons' room.
-    let offers_repairs = props.layers.is_none()
-        && !geometry.has_inboxes
-        && page.layout != PageDisplayMode::Embed
-        && page.partition.is_none();
+    let (offers_strokes, offers_repairs) = match props.mode() {
+        _ if page.layout == PageDisplayMode::Embed || page.partition.is_some() => (false, false),
+        ClusterMode::Running => (true, true),
+        // Inboxes take the buttons' room.
+        ClusterMode::Manual => (true, false),
+        ClusterMode::Lesson(_) => (false, false),
+    };
     let labelled = use_memo(
         (view, props.surroundings.clone(), offers_repairs, page.language),
         |(view, surroundings, ..)| {
@@ -124,7 +147,7 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
         use_callback((run_store.clone(), page.clone()), |id: ServerId, (run_store, page)| {
             match page.partition {
                 Some(_) => page.dispatch(PageStateChange::Toggle(id)),
-                None => run_store.choose_server(id),
+                None => run_store.scripts().choose_server(id),
             }
         });
     let on_packet = use_callback((run_store.clone(), page.tools), |name: PacketName, (run_store, tools)| {
@@ -145,9 +168,6 @@ pub fn ClusterPanel(props: &ClusterPanelProps) -> Html {
         },
     );
 
-    // A lesson has its own tools, which the user would bypass.
-    let offers_strokes =
-        props.layers.is_none() && page.layout != PageDisplayMode::Embed && page.partition.is_none();
     let Gestures { current, took_click, onpointerdown, onpointermove, onpointerup, onpointercancel } =
         use_gestures(&root, &view, offers_strokes);
 

@@ -69,7 +69,7 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
     let &LogGridProps { room, size, arrangement, title_top, detailed, ref layers, ref decision } = props;
     let run_store = use_run_store();
     let extent = use_view(source::index_range);
-    let has_steps = *use_view(|run_store| run_store.has_walkthrough());
+    let has_steps = *use_view(|run_store| run_store.walkthroughs().has_walkthrough());
     let has_guests = *use_view(source::has_guests);
     let invites = use_page().layout == PageDisplayMode::Workbench && !has_steps && !has_guests;
     let is_untouched = *use_view(source::is_untouched);
@@ -98,7 +98,7 @@ pub fn LogGrid(props: &LogGridProps) -> Html {
     let rows = use_view_of(run_store.clone(), layers.clone(), move |run_store, layers| {
         let mut rows = source::rows(run_store, &wanted);
         // A note on the last entry would draw the eye from the one that an example is about.
-        if run_store.authored_subject().is_some() {
+        if run_store.walkthroughs().authored_subject().is_some() {
             rows.iter_mut().for_each(|row| Rc::make_mut(row).commit_blocker = None);
         }
         if let Some(layers) = layers {

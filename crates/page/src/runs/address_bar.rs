@@ -73,20 +73,20 @@ pub fn open_run(run_store: &RunStore, run: &AddressedRun, address: &str) {
     }
     let is_over = !run_store.is_playing() && run_store.with_timeline(Timeline::is_at_end);
     if step > 0 || address.is_embedded() {
-        run_store.open_walkthrough_at(step);
+        run_store.walkthroughs().open_walkthrough_at(step);
     } else if address.is_presented() && is_over {
-        run_store.open_walkthrough_at(0);
-        run_store.show_step(0);
+        run_store.walkthroughs().open_walkthrough_at(0);
+        run_store.walkthroughs().show_step(0);
     }
 }
 
 fn open_script(run_store: &RunStore, text: &str, step: usize, address: &PageAddress) {
-    if let Err(why) = run_store.open_script_at(text, step) {
+    if let Err(why) = run_store.scripts().open_script_at(text, step) {
         return run_store.notify(NoticeKind::Error, why);
     }
     // These layouts don't have the script's controls, which say why it stops.
     let is_bare = address.is_embedded() || address.is_presented();
-    if is_bare && let Some(why) = run_store.script().and_then(|script| script.describe_failure()) {
+    if is_bare && let Some(why) = run_store.scripts().script().and_then(|script| script.describe_failure()) {
         run_store.notify(NoticeKind::Error, why);
     }
 }
@@ -106,7 +106,7 @@ pub fn open_linked_run(run_store: &RunStore) {
 fn open_document(run_store: &RunStore, text: &str) -> bool {
     let opened = RunDocument::from_text(text).map_err(|why| why.to_string()).and_then(|document| {
         run_store.open_document(&document).map_err(|why| why.to_string())?;
-        run_store.offer_walkthrough(document.open.playing);
+        run_store.walkthroughs().offer_walkthrough(document.open.playing);
         Ok(())
     });
     if let Err(why) = opened {
@@ -124,7 +124,7 @@ pub fn open_link(run_store: &RunStore, text: &str) -> bool {
         return false;
     }
     let script = text.split_once(SCRIPT).and_then(|(_, rest)| rest.split('&').next()).map(url_query::decode);
-    if script.is_some_and(|script| !run_store.attach_script(&script)) {
+    if script.is_some_and(|script| !run_store.scripts().attach_script(&script)) {
         run_store.notify(NoticeKind::Error, say!("what-if-link-differs"));
     }
     if let Some((_, encoded)) = text.split_once(NOTE) {

@@ -158,9 +158,9 @@ pub fn show(page: &PageHandle, name: &str, text: Option<&str>, opening: Opening)
     let moment = PageAddress::parse(&address).get("moment").and_then(|events| events.parse().ok());
     match (opening, moment) {
         (Opening::Start, _) => {}
-        (Opening::Playing, _) => run_store.play_walkthrough_within(PLAY_SECONDS),
-        (Opening::Addressed, Some(events)) => run_store.show_moment(events),
-        (Opening::Addressed, None) if wanted.step > 0 => run_store.show_numbered(wanted.step),
+        (Opening::Playing, _) => run_store.walkthroughs().play_walkthrough_within(PLAY_SECONDS),
+        (Opening::Addressed, Some(events)) => run_store.walkthroughs().show_moment(events),
+        (Opening::Addressed, None) if wanted.step > 0 => run_store.walkthroughs().show_numbered(wanted.step),
         (Opening::Addressed, None) => _ = restore_changes(page, name),
     }
     Ok(())
@@ -179,8 +179,8 @@ fn open_original(page: &PageHandle) {
     }
     run_store.finish_seek();
     if numbering != Numbering::None {
-        run_store.open_walkthrough_at(0);
-        run_store.mark_as_example(numbering, entry);
+        run_store.walkthroughs().open_walkthrough_at(0);
+        run_store.walkthroughs().mark_as_example(numbering, entry);
     }
 }
 
@@ -201,7 +201,7 @@ fn restore_changes(page: &PageHandle, name: &str) -> Option<()> {
     let run_store = page.example_run_store();
     run_store.open_document(&document).ok()?;
     run_store.finish_seek();
-    run_store.end_walkthrough();
+    run_store.walkthroughs().end_walkthrough();
     run_store.notify(NoticeKind::Note, say!("panel-example-restored"));
     Some(())
 }
@@ -223,10 +223,10 @@ fn is_changed(page: &PageHandle) -> bool {
 /// Returns the address of the example's moment that is shown, unless the user has left its steps.
 pub fn find_address(page: &PageHandle) -> Option<String> {
     let run_store = page.run_store();
-    run_store.walkthrough().filter(|view| view.is_example())?;
-    let place = match run_store.find_step_number() {
+    run_store.walkthroughs().walkthrough().filter(|view| view.is_example())?;
+    let place = match run_store.walkthroughs().find_step_number() {
         Some(number) => format!("&step={number}"),
-        None if run_store.is_at_start() => String::new(),
+        None if run_store.walkthroughs().is_at_start() => String::new(),
         None => format!("&moment={}", run_store.count_events()),
     };
     Some(page.latest().screen.address(false) + &place)

@@ -79,8 +79,8 @@ pub fn restart(run_store: &RunStore) {
 /// Restarts the run with a new seed, unless the visitor has brought this one: in an address, a file or a form. A walkthrough
 /// returns to its start.
 pub fn start_over(run_store: &RunStore) {
-    if run_store.has_walkthrough() {
-        return run_store.show_step(0);
+    if run_store.walkthroughs().has_walkthrough() {
+        return run_store.walkthroughs().show_step(0);
     }
     let is_drawn = BrowserStorage::of_tab().get(DRAWN_SEED) == Some(run_store.setup().seed.to_string());
     run_store.notices().dismiss_shown();
@@ -125,7 +125,7 @@ pub fn start_run_in_sites(
 pub fn download(run_store: &RunStore) {
     let (seed, at_us) = run_store.with_run(|run| (run.world().setup().seed, run.world().now_us()));
     let name = format!("wavetank-seed{seed}-{}ms.wavetank.json", at_us / 1000);
-    let saved = match run_store.script() {
+    let saved = match run_store.scripts().script() {
         Some(script) => files::download_text(&script.played.transcript.text(), "text/plain", "what-if.txt"),
         None => files::download_json(&run_store.document().to_json(), &name),
     };

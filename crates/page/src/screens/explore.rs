@@ -41,7 +41,7 @@ pub fn ExploreScreen() -> Html {
     let page = use_page();
     let (has_details, has_steps, has_script) = *use_page_view(|run_store, page| {
         let has_details = sidebar_topic_selection::shows_details(run_store, page);
-        (has_details, run_store.walkthrough().is_some(), run_store.has_script())
+        (has_details, run_store.walkthroughs().walkthrough().is_some(), run_store.scripts().has_script())
     });
     let is_detailed = *use_page_view(source::is_detailed);
     let picture = html! { <div class="scene"><ClusterAndLogs detailed={is_detailed} {has_details} /></div> };

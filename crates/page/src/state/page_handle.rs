@@ -204,7 +204,7 @@ impl PageHandle {
         match document.map(|document| run_store.open_as(author, || run_store.open_document(&document))) {
             Some(Ok(())) => {
                 run_store.finish_seek();
-                run_store.end_walkthrough();
+                run_store.walkthroughs().end_walkthrough();
                 run_store.dismiss_violations();
             }
             Some(Err(error)) => self.warn(error.to_string()),

@@ -11,8 +11,10 @@
 //! | [`ViolationStops`] | which violations pause the run |
 //! | [`Notices`] | messages for the user |
 //! | [`Selection`] | the item whose details are shown |
-//! | [`RunMode`] | either the user's gestures or a script, each with its history for *Undo* |
+//! | [`GestureHistory`] | what *Undo* removes, unless a script plays the run |
 //! | [`Updates`] | telling components about changes, at most once per frame |
+//!
+//! A [`WalkthroughStore`] and a [`ScriptStore`] belong to each run. They own their state too, but also drive the run.
 //!
 //! **Viewing a run never changes its world.** Speed, frame rate and selection are kept outside the run. No
 //! borrow is held while a subscriber is called.
@@ -25,7 +27,6 @@ mod generated_branch_eviction;
 mod gesture_history;
 mod live_guest_runs;
 pub mod membership;
-mod mode;
 mod navigation;
 mod notices;
 mod pacing;
@@ -45,7 +46,7 @@ mod violations;
 mod walkthrough;
 
 pub use autosave::{Autosave, NoAutosave, RunAuthor};
-use mode::RunMode;
+use gesture_history::GestureHistory;
 use navigation::PreviousBranchOrRun;
 pub use notices::NoticeKind;
 use playback::Playback;
@@ -66,10 +67,10 @@ use crate::state::store::{ChangeSignal, ChangeSubscription, ObservableStore, Sto
 use notices::Notices;
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
-use std::rc::Rc;
-pub use walkthrough::script::ScriptView;
+use std::rc::{Rc, Weak};
 pub use walkthrough::script::draft::{RoundDraft, RoundKind};
-pub use walkthrough::{Numbering, WalkthroughKind, WalkthroughView};
+pub use walkthrough::script::{ScriptStore, ScriptView};
+pub use walkthrough::{Numbering, WalkthroughKind, WalkthroughStore, WalkthroughView};
 use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, say};
 use wavetank_explain::story::Narrator;
 use wavetank_sim::{Action, ActionRefusal, EventId, Setup};
@@ -90,7 +91,9 @@ const VISIBLE_FLIGHT_MS_MIN: f64 = 140.0;
 struct RunStoreState {
     autosave: &'static dyn Autosave,
     timeline: RefCell<Timeline>,
-    mode: RefCell<RunMode>,
+    gestures: RefCell<GestureHistory>,
+    walkthroughs: WalkthroughStore,
+    scripts: ScriptStore,
     /// The branches that the page has added and the user has not changed, oldest first.
     generated: RefCell<Vec<BranchId>>,
     /// The branches and runs that were open before, latest first.
@@ -119,6 +122,15 @@ struct RunStoreState {
 /// A shared handle on an open run and the state of its view. Clones refer to the same store.
 #[derive(Clone)]
 pub struct RunStore(Rc<RunStoreState>);
+
+/// How a store that belongs to a run reaches it.
+struct WeakRunStore(Weak<RunStoreState>);
+
+impl WeakRunStore {
+    fn get(&self) -> RunStore {
+        RunStore(self.0.upgrade().expect("a run outlives the stores that it owns"))
+    }
+}
 
 impl PartialEq for RunStore {
     fn eq(&self, other: &RunStore) -> bool {
@@ -163,10 +175,12 @@ impl RunStore {
         autosave.begin_run(&timeline.document());
 
         let updates = Updates::new();
-        Ok(RunStore(Rc::new(RunStoreState {
+        Ok(RunStore(Rc::new_cyclic(|run| RunStoreState {
             autosave,
             timeline: RefCell::new(timeline),
-            mode: RefCell::default(),
+            gestures: RefCell::default(),
+            walkthroughs: WalkthroughStore::new(WeakRunStore(run.clone())),
+            scripts: ScriptStore::new(WeakRunStore(run.clone())),
             generated: RefCell::default(),
             back_history: RefCell::new(VecDeque::new()),
             generation: Cell::new(0),
@@ -276,16 +290,14 @@ impl RunStore {
         self.0.playback.is_playing()
     }
 
-    /// Whether a recorded run is being shown step by step.
     #[must_use]
-    pub fn has_walkthrough(&self) -> bool {
-        self.0.mode.borrow().walkthrough().is_some()
+    pub fn walkthroughs(&self) -> &WalkthroughStore {
+        &self.0.walkthroughs
     }
 
-    /// Whether the walkthrough shows a recording, which unlike a script isn't the user's to edit.
     #[must_use]
-    pub fn has_recorded_walkthrough(&self) -> bool {
-        matches!(*self.0.mode.borrow(), RunMode::Interactive { walkthrough: Some(_), .. })
+    pub fn scripts(&self) -> &ScriptStore {
+        &self.0.scripts
     }
 
     /// Whether messages pass too fast to be followed, so that they are drawn as flow.
@@ -382,7 +394,7 @@ impl RunStore {
         }
         if branch != branch_before || actions != actions_before {
             self.claim_branch(branch);
-            self.end_walkthrough();
+            self.walkthroughs().end_walkthrough();
         }
 
         if actions >= ACTIONS_MAX {
@@ -399,11 +411,11 @@ impl RunStore {
     /// Starts playing. This dismisses current violations, and ends a finished walkthrough or script.
     pub fn play(&self) {
         self.dismiss_violations();
-        if self.script().is_some_and(|script| script.is_at_end) {
-            return self.let_time_run();
+        if self.scripts().script().is_some_and(|script| script.is_at_end) {
+            return self.scripts().let_time_run();
         }
-        if self.is_walkthrough_over() {
-            self.end_walkthrough();
+        if self.walkthroughs().is_walkthrough_over() {
+            self.walkthroughs().end_walkthrough();
         }
 
         if self.0.playback.is_seeking() {
@@ -441,7 +453,7 @@ impl RunStore {
     /// Runs at most `events` events, up to `until_us`. Stops early at a new violation or at the end of a
     /// walkthrough.
     fn run_to(&self, timeline: &mut Timeline, until_us: u64, events: u64) {
-        let in_walkthrough = self.has_walkthrough() && !timeline.is_at_end();
+        let in_walkthrough = self.walkthroughs().has_walkthrough() && !timeline.is_at_end();
         let event_limit = timeline.run().world().events().saturating_add(events).min(EVENTS_MAX);
         // Earlier violations do not stop the run again.
         let known_violations = timeline.run().violations().len();
@@ -524,7 +536,8 @@ impl RunStore {
 
     /// Resets the state of the view after another run or branch was opened.
     fn reset_view(&self) {
-        self.0.mode.take();
+        self.0.gestures.take();
+        self.walkthroughs().set_walkthrough(None);
         self.reset_animation(None);
         self.0.reading.borrow_mut().cancel();
         self.forget_steps();
@@ -549,9 +562,7 @@ impl RunStore {
 
     /// Saves the document after its branches changed or another branch was opened.
     fn save_branches(&self) {
-        if let Some(gestures) = self.0.mode.borrow_mut().gestures_mut() {
-            gestures.forget_undone();
-        }
+        self.0.gestures.borrow_mut().forget_undone();
         self.0.autosave.save_branches(&self.document());
         self.0.updates.request_urgent();
     }

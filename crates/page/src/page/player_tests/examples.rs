@@ -24,7 +24,7 @@ fn every_example_opens_and_each_of_its_steps_has_an_address() {
             (true, None),
             "{name}"
         );
-        while tab.run().has_walkthrough() && tab.press("next-caption") {
+        while tab.run().walkthroughs().has_walkthrough() && tab.press("next-caption") {
             let other = Tab::open(&find_address(&tab.page).unwrap());
             assert_eq!((other.digest(), other.caption()), (tab.digest(), tab.caption()), "{name}");
         }
@@ -79,7 +79,13 @@ fn the_parts_of_a_rules_recording_end_where_their_captions_say() {
 #[test]
 fn figure_8_marks_the_copies_of_the_entry_that_it_is_about() {
     let copies = |step| {
-        Tab::open(&format!("?show=figure-8&step={step}")).run().authored_subject().unwrap().servers.len()
+        Tab::open(&format!("?show=figure-8&step={step}"))
+            .run()
+            .walkthroughs()
+            .authored_subject()
+            .unwrap()
+            .servers
+            .len()
     };
     assert_eq!([0, 1, 2, 3, 4, 5].map(copies), [0, 2, 2, 3, 0, 3]);
 }
@@ -167,7 +173,11 @@ fn walks_keep_the_learners_run_and_carry_no_rule_into_it() {
 fn the_headline_of_a_figures_part_is_its_first_sentence() {
     let mut count = 0;
     for (name, _) in wavetank_examples::all() {
-        let Some(view) = Tab::open(&format!("?show={name}")).run().walkthrough().filter(|it| it.has_author())
+        let Some(view) = Tab::open(&format!("?show={name}"))
+            .run()
+            .walkthroughs()
+            .walkthrough()
+            .filter(|it| it.has_author())
         else {
             continue;
         };

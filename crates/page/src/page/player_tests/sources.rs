@@ -28,7 +28,7 @@ fn open_result(address: &str) -> Tab {
     let tab = Tab::open(address);
     let recording = Recording::from_json(&read("../../static/broken/oneVotePerTerm.json")).unwrap();
     let captions = vec![Caption { until: 4, headline: "A first move.".into(), detail: String::new() }];
-    tab.run().open_as_walkthrough(recording, "Found", captions, 0).unwrap();
+    tab.run().walkthroughs().open_as_walkthrough(recording, "Found", captions, 0).unwrap();
     tab
 }
 
@@ -64,7 +64,10 @@ fn each_source_is_told_alike_in_each_place_and_back_undoes_each_next() {
         let tell = |place| {
             let tab = open(place);
             // A judge's run has captions, and opens at the failure where it was stored.
-            assert!(place == "?explore" || name == "guest" || tab.run().is_at_start(), "{name} in {place}");
+            assert!(
+                place == "?explore" || name == "guest" || tab.run().walkthroughs().is_at_start(),
+                "{name} in {place}"
+            );
             while tab.press("previous-caption") {}
             let start = tab.digest();
             let stops = tab.play();
@@ -126,7 +129,7 @@ fn addresses_and_programs_still_count_actions() {
         assert_eq!(tab.run().recording().actions.len(), number - 1);
     }
     let tab = Tab::open("?show=figure-8-broken&step=20");
-    assert_eq!(tab.run().count_numbered(), Some((20, 49)));
+    assert_eq!(tab.run().walkthroughs().count_numbered(), Some((20, 49)));
     assert_eq!(Tab::open("?show=double-vote&step=5").run().count_events(), 13, "S2 has restarted");
 }
 
@@ -134,7 +137,7 @@ fn addresses_and_programs_still_count_actions() {
 fn a_program_steps_by_events_through_a_link_that_names_no_step() {
     let tab = open_file("", record(LECTURE));
     let end = tab.run().count_events();
-    assert!(tab.run().has_walkthrough() && tab.press("previous-step"));
+    assert!(tab.run().walkthroughs().has_walkthrough() && tab.press("previous-step"));
     assert_eq!(tab.run().count_events(), end - 1);
     assert!(tab.press("next-step") && tab.press("next-step"));
     assert_eq!(tab.run().count_events(), end + 1);
@@ -146,7 +149,7 @@ fn a_long_run_has_steps_only_if_asked_and_they_reach_its_end() {
     run.run_until(200_000_000);
     run.act(Action::crash(run.world().leader().unwrap().node.id())).unwrap();
     run.run_until(201_000_000);
-    assert!(!open_file("", run.recording()).run().has_walkthrough());
+    assert!(!open_file("", run.recording()).run().walkthroughs().has_walkthrough());
 
     let stops = open_file("?embed", run.recording()).play();
     assert!(stops.iter().any(|(caption, _)| caption.ends_with("becomes leader in term 2")), "{stops:#?}");
@@ -157,10 +160,10 @@ fn a_long_run_has_steps_only_if_asked_and_they_reach_its_end() {
 fn a_script_keeps_later_outcomes_to_itself_until_its_end_was_seen() {
     let tab = open("?explore", &AddressedRun::Script(ROUNDS.into()));
     tab.press("next-caption");
-    assert!(!tab.run().script().unwrap().is_known);
+    assert!(!tab.run().scripts().script().unwrap().is_known);
     tab.play();
     tab.press("previous-caption");
-    assert!(tab.run().script().unwrap().is_known);
+    assert!(tab.run().scripts().script().unwrap().is_known);
 
     let stopped = open("?embed", &AddressedRun::Script("elect S1\ncrash S9".into()));
     assert!(stopped.run().notices().current().unwrap().text.to_string().contains("line 2"));

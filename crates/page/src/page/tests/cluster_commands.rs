@@ -114,7 +114,7 @@ fn a_selection_is_shown_in_the_next_frame_also_at_a_speed_at_which_the_picture_w
     let told = Rc::clone(&is_told);
     let _subscription = run_store.updates().subscribe(move || told.set(true));
     for number in 1..=3 {
-        run_store.choose_server(server(number));
+        run_store.scripts().choose_server(server(number));
         run_store.frame(1.0);
         assert!(run_store.is_flow() && is_told.take(), "S{number}");
     }

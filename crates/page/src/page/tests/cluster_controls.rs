@@ -44,7 +44,7 @@ fn a_selected_message_is_dropped_duplicated_held_and_delivered() {
         let name = run.with_run(|run| run.world().network().packets().last().unwrap().name);
         run.selection().set(Some(SelectedItem::Message(name)));
     };
-    run.choose_server("S2".parse().unwrap());
+    run.scripts().choose_server("S2".parse().unwrap());
     tab.render().assert_says("[data-do=fire]", "Send heartbeats now");
     tab.press("fire S2");
     let (before, _) = count();

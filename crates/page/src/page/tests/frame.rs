@@ -130,7 +130,7 @@ fn a_lecturer_can_ask_before_the_script_answers() {
     assert!(shown[2].starts_with("S1 ") && shown.len() == 4, "{shown:?}");
 
     // Links count only the lines that change the run.
-    tab.run().show_numbered(1);
+    tab.run().walkthroughs().show_numbered(1);
     assert_eq!(tab.render().text(".caption-text"), shown[2]);
 }
 

@@ -14,7 +14,7 @@ fn open(file: &str) -> Tab {
     let tab = Tab::with_tools("?seed=1");
     let text = std::fs::read_to_string(format!("../../tests/data/golden/{file}.wavetank.json")).unwrap();
     tab.run().open_document(&RunDocument::from_text(&text).unwrap()).unwrap();
-    tab.run().offer_walkthrough(false);
+    tab.run().walkthroughs().offer_walkthrough(false);
     tab.settle();
     tab
 }

@@ -90,7 +90,7 @@ fn the_tours_votes_are_drawn_on_their_way_and_the_step_can_be_replayed() {
     go_on(&tab);
     watch(&tab);
     assert!(tab.render().has("main:has(.lesson[data-watching=false]) [data-do=lesson-replay]"));
-    tab.run().restart_walkthrough();
+    tab.run().walkthroughs().restart_walkthrough();
     assert!(tab.render().has(".lesson[data-watching=true]"));
     watch(&tab);
     assert_eq!(tab.render().texts(".packet text"), ["yes", "yes"]);

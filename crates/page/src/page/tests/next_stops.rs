@@ -52,8 +52,9 @@ fn a_live_run_and_its_file_have_the_same_stops() {
         let (tab, from) = disturb(seed, lines);
         let run = tab.run();
         let live = press_until(&run, 6_000_000);
-        run.open_as_walkthrough(run.recording(), "", Vec::new(), from).unwrap();
-        let replayed = Vec::from_iter(run.walkthrough().unwrap().steps.iter().map(|step| step.until));
+        run.walkthroughs().open_as_walkthrough(run.recording(), "", Vec::new(), from).unwrap();
+        let replayed =
+            Vec::from_iter(run.walkthroughs().walkthrough().unwrap().steps.iter().map(|step| step.until));
         assert_eq!(live, replayed, "seed {seed}: {lines}");
     }
 }

@@ -252,7 +252,7 @@ fn a_run_that_begins_anew_is_named_by_the_address_without_its_link_and_stays_emb
         ("?embed&seed=7&servers=3".into(), "reset", "?servers=3&seed=7&embed"),
     ] {
         let page = open(&address);
-        page.run_store().end_walkthrough();
+        page.run_store().walkthroughs().end_walkthrough();
         perform(&page, command);
         assert_eq!(host::href(), format!("{SITE}{expected}"));
     }
@@ -265,12 +265,12 @@ fn closing_a_script_returns_to_the_moment_from_which_it_continued() {
     let run = page.run_store();
     let before = digest(&run);
     perform(&page, "what-if-here S4");
-    run.add_lines("elect S4").unwrap();
+    run.scripts().add_lines("elect S4").unwrap();
     new_run::close_script(&run);
-    assert_eq!((digest(&run), run.has_script()), (before, false));
+    assert_eq!((digest(&run), run.scripts().has_script()), (before, false));
 
     perform(&page, "what-if");
-    assert_eq!(run.script().unwrap().played.transcript.text().trim(), start::empty(5).trim());
+    assert_eq!(run.scripts().script().unwrap().played.transcript.text().trim(), start::empty(5).trim());
 }
 
 #[test]
@@ -278,8 +278,8 @@ fn a_run_keeps_its_script_in_a_copy_and_in_a_file() {
     let page = open("?seed=7");
     let run = page.run_store();
     let script = "# Who votes?\nelect S1 by S2 S3\n";
-    let read = || run.script().map(|it| it.played.transcript.text());
-    run.open_script(script, None).unwrap();
+    let read = || run.scripts().script().map(|it| it.played.transcript.text());
+    run.scripts().open_script(script, None).unwrap();
     let original = find("What if…").id;
     assert_eq!(block_on(list::find_latest_script()), None);
 
@@ -288,7 +288,7 @@ fn a_run_keeps_its_script_in_a_copy_and_in_a_file() {
     assert_eq!(read().as_deref(), Some(script));
 
     let file = run.document().to_json();
-    run.open_script("servers 3", None).unwrap();
+    run.scripts().open_script("servers 3", None).unwrap();
     host::run_tasks();
     assert_eq!(block_on(list::find_latest_script()).as_deref(), Some(script));
     list::open_new(&run, &RunDocument::from_text(&file).unwrap()).unwrap();

@@ -20,7 +20,7 @@ fn open_script(text: &str) -> Tab {
 }
 
 fn lines(tab: &Tab) -> Vec<String> {
-    tab.run().script().unwrap().played.lines().iter().map(|line| line.text.clone()).collect()
+    tab.run().scripts().script().unwrap().played.lines().iter().map(|line| line.text.clone()).collect()
 }
 
 fn read(tab: &Tab, selector: &str) -> String {
@@ -31,20 +31,20 @@ fn read(tab: &Tab, selector: &str) -> String {
 /// Selects a server, and presses one of the buttons beside it.
 #[track_caller]
 fn act(tab: &Tab, server: &str, command: &str) {
-    tab.run().choose_server(server.parse().unwrap());
+    tab.run().scripts().choose_server(server.parse().unwrap());
     tab.render().text(&format!(".beside-actions [data-do={command}]"));
     tab.perform(&format!("{command} {server}"));
 }
 
 fn play_draft(tab: &Tab) {
     assert!(tab.render().has("[data-do=play-round]"));
-    tab.run().add_lines(&tab.run().draft().unwrap().line()).unwrap();
+    tab.run().scripts().add_lines(&tab.run().scripts().draft().unwrap().line()).unwrap();
 }
 
 #[track_caller]
 fn round(tab: &Tab, server: &str, command: &str, others: &[&str]) {
     act(tab, server, command);
-    others.iter().for_each(|other| tab.run().choose_server(other.parse().unwrap()));
+    others.iter().for_each(|other| tab.run().scripts().choose_server(other.parse().unwrap()));
     play_draft(tab);
 }
 
@@ -53,8 +53,8 @@ fn every_story_plays_as_written() {
     let tab = Tab::open("?seed=7");
     for story in std::fs::read_to_string("../../tests/data/tables/scripts.txt").unwrap().split("\n\n").skip(1)
     {
-        tab.run().open_script(story, None).unwrap();
-        let script = tab.run().script().unwrap();
+        tab.run().scripts().open_script(story, None).unwrap();
+        let script = tab.run().scripts().script().unwrap();
         assert!(script.played.lines()[1..].iter().all(|line| line.status.name() == "played"), "{story}");
     }
 }
@@ -97,7 +97,7 @@ fn figure_8_is_built_by_the_buttons_beside_the_servers_with_both_endings() {
     act(&tab, "S1", "crash");
     assert_contains(&read(&tab, ".verdict"), "S1 and S5 can only win after a restart");
     let winning = tab.render().attribute("[data-winner=S5]", "title").unwrap();
-    tab.run().add_lines(&winning.replace(", ", "\n")).unwrap();
+    tab.run().scripts().add_lines(&winning.replace(", ", "\n")).unwrap();
     round(&tab, "S5", "replicate", &[]);
     assert_eq!(logs(&tab.run()), ["1", "2", "2", "2", "2"]);
     assert_eq!(lines(&tab).last_chunk().unwrap(), &["crash S1", "restart S5", "elect S5", "replicate S5"]);
@@ -112,19 +112,19 @@ fn figure_8_is_built_by_the_buttons_beside_the_servers_with_both_endings() {
 fn a_round_has_limits_and_can_be_given_up() {
     let tab = open_script("elect S1\npropose S1 x = 1\npropose S1 y = 2");
     act(&tab, "S1", "replicate");
-    tab.run().choose_server("S3".parse().unwrap());
+    tab.run().scripts().choose_server("S3".parse().unwrap());
     let page = tab.render();
     assert_eq!(page.texts("[data-choose][aria-pressed=true]"), ["S3"]);
     assert_eq!(page.attributes(".draft option", "value"), ["0", "1"]);
     page.assert_says(".draft label", "No replies");
     let kind = RoundKind::Replicate { up_to: Some(Index(1)), is_unanswered: true };
-    tab.run().set_draft(tab.run().draft().map(|draft| RoundDraft { kind, ..draft }));
+    tab.run().scripts().set_draft(tab.run().scripts().draft().map(|draft| RoundDraft { kind, ..draft }));
     play_draft(&tab);
     assert_eq!(lines(&tab).last().unwrap(), "replicate S1 to S3 up to 1 unanswered");
 
     act(&tab, "S2", "elect");
     tab.perform("close");
-    assert!(tab.run().has_script() && !tab.render().has("[data-do=play-round]"));
+    assert!(tab.run().scripts().has_script() && !tab.render().has("[data-do=play-round]"));
 }
 
 #[test]
@@ -182,7 +182,7 @@ fn a_script_continues_from_the_present_moment_and_time_runs_on_from_its_end() {
     assert_contains(&read(&tab, ".caption-text"), "S4 becomes leader");
 
     tab.press("let-time-run");
-    assert!(!run.has_script());
+    assert!(!run.scripts().has_script());
     tab.run_for(500);
     assert!(run.now_us() >= 1_400_000);
 }
@@ -242,19 +242,19 @@ fn reopen(tab: &Tab, change: impl FnOnce(&mut RunDocument)) {
     document.script = None;
     change(&mut document);
     tab.run().open_document(&document).unwrap();
-    assert!(tab.run().has_recorded_walkthrough());
+    assert!(tab.run().walkthroughs().has_recorded_walkthrough());
 }
 
 #[test]
 fn a_new_line_goes_below_the_setup() {
     for setup in ["seed 7", "seed 7\nmanual\noption preVote on\nrule sessions off"] {
         let tab = open_script(&format!("servers 5\n{setup}"));
-        tab.run().edit_line(0, "servers 3").unwrap();
+        tab.run().scripts().edit_line(0, "servers 3").unwrap();
         round(&tab, "S1", "elect", &["S2"]);
         assert_eq!(lines(&tab).join("\n"), format!("servers 3\n{setup}\nelect S1 by S2"));
         assert_eq!(of_servers(&tab.run(), "role"), json!(["leader", "follower", "follower"]));
 
-        tab.run().show_line(1);
+        tab.run().scripts().show_line(1);
         let label = tab.render().attribute(".script-field textarea", "aria-label").unwrap();
         assert_contains(&label, &format!("after line {}", lines(&tab).len() - 1));
     }
@@ -264,7 +264,7 @@ fn a_new_line_goes_below_the_setup() {
 fn a_failed_line_shows_its_error_once_from_the_start() {
     let script = "#script=elect%20S1%0Acrash%20S1%0Areplicate%20S1";
     let tab = Tab::open(&format!("?seed=7{script}"));
-    let why = tab.run().script().unwrap().played.lines()[2].words.concat();
+    let why = tab.run().scripts().script().unwrap().played.lines()[2].words.concat();
     for _ in 0..3 {
         assert_eq!(read(&tab, "#main").matches(&why).count(), 1, "{why}");
         assert_contains(&read(&tab, ".script-controls .trouble"), "line 3");

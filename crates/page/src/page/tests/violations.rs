@@ -42,7 +42,7 @@ fn open_two_leaders() -> Tab {
 
 fn replay_last_steps(tab: &Tab) {
     tab.render().assert_says(&format!("{ALERT} button"), "Replay the last steps");
-    tab.run().replay_last_steps(&tab.run().new_violations()[0]).unwrap();
+    tab.run().walkthroughs().replay_last_steps(&tab.run().new_violations()[0]).unwrap();
     tab.finish_loading();
 }
 
@@ -113,7 +113,7 @@ fn the_last_steps_are_done_again_up_to_the_same_moment() {
     assert_eq!(digest(&tab.run()), before);
     tab.press("previous-caption");
     assert_at(9);
-    tab.run().show_step(3);
+    tab.run().walkthroughs().show_step(3);
     assert_at(3);
 }
 
@@ -199,11 +199,11 @@ fn a_rules_recording_plays_from_its_start_through_each_violation() {
     examples::open(&tab.page(), "oneVotePerTerm", Opening::Playing);
     tab.finish_loading();
     tab.render().assert_says(".has-steps h2", "Without the rule ‘");
-    tab.play_until(|| tab.run().walkthrough().unwrap().done == 1);
+    tab.play_until(|| tab.run().walkthroughs().walkthrough().unwrap().done == 1);
     tab.play_until(|| list_violated(&tab) == [Property::OneVote]);
     tab.render().assert_says(ALERT, "Violated: One Vote");
     tab.play_until(|| !tab.run().is_playing());
-    assert!(tab.run().walkthrough().unwrap().is_at_last());
+    assert!(tab.run().walkthroughs().walkthrough().unwrap().is_at_last());
     tab.render().assert_says(&format!("{ALERT} h2"), "Violated: One Vote");
     tab.render().assert_says(ALERT, "Also violated: Election Safety");
 

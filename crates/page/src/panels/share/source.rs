@@ -50,7 +50,7 @@ impl ShareableRun {
 pub fn shareable_run(page: &PageHandle) -> ShareableRun {
     let run_store = page.run_store();
     let (events, now_us) = run_store.with_run(|run| (run.world().events(), run.world().now_us()));
-    let script = run_store.script().map(|script| script.played.transcript.text());
+    let script = run_store.scripts().script().map(|script| script.played.transcript.text());
     ShareableRun {
         script,
         document: run_store.document(),

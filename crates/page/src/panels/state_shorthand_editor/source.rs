@@ -18,5 +18,5 @@ pub fn current_state(run_store: &RunStore) -> String {
 
 /// Whether the run has no actions, and no recording is being played.
 pub fn is_untouched(run_store: &RunStore) -> bool {
-    run_store.walkthrough().is_none() && run_store.with_run(|run| run.actions().is_empty())
+    run_store.walkthroughs().walkthrough().is_none() && run_store.with_run(|run| run.actions().is_empty())
 }

@@ -28,7 +28,7 @@ pub struct AddButtonProps {
 pub fn AddButton(&AddButtonProps { area }: &AddButtonProps) -> Html {
     let (run_store, page) = (use_run_store(), use_page());
     let is_offered = *use_page_view(|run_store, page| {
-        !run_store.is_watching()
+        !run_store.walkthroughs().is_watching()
             && commands::find_by_name(COMMAND)
                 .is_some_and(|it| (it.is_visible)(&CommandContext { run_store, page }, CommandTarget::All))
     });

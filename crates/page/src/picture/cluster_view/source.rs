@@ -1,12 +1,12 @@
 //! Reads the data of the cluster view from the run.
 
-use super::ClusterPanelProps;
 use super::client::source::read_clients;
 use super::sites::source::{read_site_links, read_sites};
 use super::view_model::{
     ClusterView, MessageGlyph, MessageLabel, MessageShape, NetworkLinkView, PacketView, ServerView,
     SiteLinkView, UnsentMessageView, VoteStatus, elapsed_fraction,
 };
+use super::{ClusterMode, ClusterPanelProps};
 use crate::picture::geometry::{BezierPath, ClusterGeometry, ClusterPositions, LABEL_WIDTH, groups};
 use crate::picture::lesson_display_settings::HideablePictureLayer;
 use crate::picture::majority_count::MajorityCount;
@@ -45,24 +45,26 @@ const CUT_COMMAND_MIN: f64 = 6.0;
 
 /// Reads the cluster view at the current moment. Unless `detailed` is set, disk writes are shown only on
 /// servers with an unusual disk or clock.
-pub fn read_cluster(
-    run_store: &RunStore,
-    &ClusterPanelProps { layout, detailed, ref layers, .. }: &ClusterPanelProps,
-) -> ClusterView {
+pub fn read_cluster(run_store: &RunStore, props: &ClusterPanelProps) -> ClusterView {
+    let (layout, detailed, mode) = (props.layout, props.detailed, props.mode());
     let selected = run_store.selection().get();
     let accused = run_store.shown_violation().map(|it| it.servers).unwrap_or_default();
     let flow = run_store.is_flow();
-    let shows_values = layers.as_ref().is_some_and(|layers| {
-        layers.shows(HideablePictureLayer::Values) && !layers.shows(HideablePictureLayer::Logs)
-    });
-    let shows_votes =
-        layers.as_ref().map_or(layout.has_inboxes, |layers| layers.shows(HideablePictureLayer::Terms));
+    let is_lesson = matches!(mode, ClusterMode::Lesson(_));
+    let (shows_values, shows_votes) = match mode {
+        ClusterMode::Running => (false, false),
+        ClusterMode::Manual => (false, true),
+        ClusterMode::Lesson(layers) => (
+            layers.shows(HideablePictureLayer::Values) && !layers.shows(HideablePictureLayer::Logs),
+            layers.shows(HideablePictureLayer::Terms),
+        ),
+    };
 
     run_store.with_shown(|run| {
         let world = run.world();
         let mut clients = read_clients(run_store, run);
         // Where receipts stand for the clients, only those whose messages travel need a place.
-        if layers.as_ref().is_some_and(|it| it.has_receipts && !it.shows(HideablePictureLayer::Client)) {
+        if matches!(mode, ClusterMode::Lesson(it) if it.has_receipts && !it.shows(HideablePictureLayer::Client)) {
             clients.retain(|client| !client.id.is_local() && client.status.is_some());
         }
         let ids: Vec<ClientId> = clients.iter().map(|client| client.id).collect();
@@ -80,7 +82,7 @@ pub fn read_cluster(
         for state in world.servers().iter().filter(|it| geometry.shows(Endpoint::Server(it.node.id()))) {
             let mut view = read_server(world, state, &members, &places, selected);
             // In Explore, a server loses this label once it has caught up with a simple change.
-            let is_news = layers.is_some()
+            let is_news = is_lesson
                 || world.is_manual()
                 || members.is_joint()
                 || *state.node.configuration() != members;
@@ -107,7 +109,7 @@ pub fn read_cluster(
             !run_store.is_playing() || world.is_manual() || world.network().held().next().is_some();
         let is_drawn = any_stationary && !flow && !layout.has_inboxes;
         let packets = if is_drawn {
-            list_stationary(run_store, run, geometry, &places, layers.is_some())
+            list_stationary(run_store, run, geometry, &places, is_lesson)
         } else {
             Vec::new()
         };
@@ -125,7 +127,7 @@ pub fn read_cluster(
             packets,
             omitted_packets: more,
             shows_traffic_lines: flow,
-            joint: members.is_joint() && layers.is_none() && !layout.has_inboxes,
+            joint: members.is_joint() && matches!(mode, ClusterMode::Running),
             geometry,
             positions: places,
         }
@@ -454,7 +456,7 @@ fn read_packets(
             selected: selected == Some(SelectedItem::Message(name)),
         });
     }
-    if !world.is_manual() && !commands::is_lesson(run_store) && run_store.is_narrated() {
+    if !world.is_manual() && !commands::is_lesson(run_store) && run_store.walkthroughs().is_narrated() {
         thin_labels(run_store, &mut views, world.servers().len());
     }
     views

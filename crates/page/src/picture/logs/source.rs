@@ -71,7 +71,7 @@ fn find_conflict(one: &Log, other: &Log) -> Option<u64> {
 /// Reads the facts that affect the picture's layout. `is_given` says whether the run began with entries.
 pub fn layout_inputs(run_store: &RunStore, given: u64, is_framed: bool) -> VisualizationLayoutInputs {
     // Somebody who only watches delivers no messages, and so gets Explore's picture unless the logs are too long for it.
-    let is_watched = is_framed && run_store.is_watching();
+    let is_watched = is_framed && run_store.walkthroughs().is_watching();
     let is_given = given > if is_watched { WATCHED_GIVEN_MAX } else { 0 };
     run_store.with_shown(|run| {
         let world = run.world();

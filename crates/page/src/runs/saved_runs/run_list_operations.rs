@@ -274,7 +274,7 @@ fn create_named(document: &RunDocument) -> OpenRunSaveState {
 pub fn open_new(run_store: &RunStore, document: &RunDocument) -> Result<(), String> {
     show(run_store, create_named(document), document)?;
     resume::put_setup_in_address(run_store);
-    run_store.offer_walkthrough(false);
+    run_store.walkthroughs().offer_walkthrough(false);
     Ok(())
 }
 

@@ -17,7 +17,7 @@ use yew::prelude::*;
 #[component]
 pub fn ScriptControls() -> Html {
     let run_store = use_run_store();
-    let view = use_view(RunStore::script);
+    let view = use_view(|run_store| run_store.scripts().script());
     let relevant = use_view(source::script_commands);
     let Some(view) = &*view else { return html! {} };
     let draw = |name: &&'static str| html! { <span key={*name}>{ commands::draw_named(name) }</span> };
@@ -45,7 +45,8 @@ fn draw_ending(run_store: &RunStore, view: &ScriptView) -> Html {
 
     let outlook = &view.played.outlook;
     let elect = |(server, lines): &(ServerId, Vec<String>)| {
-        let onclick = clone!([run_store, lines], move |_: MouseEvent| run_store.add_lines_or_warn(&lines));
+        let onclick =
+            clone!([run_store, lines], move |_: MouseEvent| run_store.scripts().add_lines_or_warn(&lines));
         let class = classes!("button", (lines.len() > 1).then_some("needs-help"));
         html! { <button key={server.number()} type="button" {class} data-winner={server.to_string()} title={lines.join(", ")} {onclick}>{ server.to_string() }</button> }
     };
@@ -71,17 +72,17 @@ fn DraftControls(&DraftControlsProps { draft }: &DraftControlsProps) -> Html {
     let run_store = use_run_store();
     let root = use_element((), |root: Element| dom::focus(dom::find(&root, "[data-do=play-round]")));
     let toggle = |id: ServerId| {
-        let onclick = clone!([run_store], move |_: MouseEvent| run_store.choose_server(id));
+        let onclick = clone!([run_store], move |_: MouseEvent| run_store.scripts().choose_server(id));
         html! { <button key={id.number()} type="button" class="button" data-choose={id.to_string()} aria-pressed={draft.chosen.contains(id).to_string()} {onclick}>{ id.to_string() }</button> }
     };
     // The buttons are about to go, so the focus returns to the round's server.
     let leave = move || dom::focus(dom::query(&format!(".stage .server[data-server={}]", draft.server)));
     let play = clone!([run_store], move || {
-        run_store.add_lines_or_warn(&[draft.line()]);
+        run_store.scripts().add_lines_or_warn(&[draft.line()]);
         leave();
     });
     let cancel = clone!([run_store], move || {
-        run_store.set_draft(None);
+        run_store.scripts().set_draft(None);
         leave();
     });
     let label = say!(
@@ -102,7 +103,9 @@ fn DraftControls(&DraftControlsProps { draft }: &DraftControlsProps) -> Html {
 fn draw_options(run_store: &RunStore, draft: RoundDraft) -> Html {
     let RoundKind::Replicate { up_to, is_unanswered } = draft.kind else { return Html::default() };
     let set = clone!([run_store], move |up_to, is_unanswered| {
-        run_store.set_draft(Some(RoundDraft { kind: RoundKind::Replicate { up_to, is_unanswered }, ..draft }))
+        run_store
+            .scripts()
+            .set_draft(Some(RoundDraft { kind: RoundKind::Replicate { up_to, is_unanswered }, ..draft }))
     });
     let earlier = source::list_earlier_entries(run_store, draft.server);
     let choice = |index: Option<Index>| {

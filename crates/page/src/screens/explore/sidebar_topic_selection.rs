@@ -59,7 +59,7 @@ impl SidebarContent {
 
 /// The open topics other than the tab. Of those that come up together, the last one is shown.
 pub fn list_open_topics(run_store: &RunStore, page: &PageHandle) -> Vec<SidebarContent> {
-    let walkthrough = run_store.walkthrough();
+    let walkthrough = run_store.walkthroughs().walkthrough();
     // A first example's captions explain its violation in a beginner's words.
     let is_explained = walkthrough.as_ref().is_some_and(WalkthroughView::is_example)
         && matches!(&page.screen, ScreenRoute::Example(name) if find_first(name).is_some());
@@ -70,7 +70,7 @@ pub fn list_open_topics(run_store: &RunStore, page: &PageHandle) -> Vec<SidebarC
             .filter(|_| walkthrough.is_none())
             .map(SidebarContent::State),
         page.is_recording.then_some(SidebarContent::Lesson),
-        run_store.is_editing_script().then_some(SidebarContent::Script),
+        run_store.scripts().is_editing_script().then_some(SidebarContent::Script),
         run_store.selection().get().map(SidebarContent::Details),
         (violations > 0).then_some(SidebarContent::Violation(violations)),
         violation::is_shrinking(run_store).then_some(SidebarContent::Shrink),

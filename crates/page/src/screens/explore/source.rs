@@ -65,6 +65,6 @@ pub fn read_default_link(run_store: &RunStore) -> NetworkLinkOptions {
 /// examples, a script's and the narrator's do not.
 pub fn is_detailed(run_store: &RunStore, page: &PageHandle) -> bool {
     let is_first = matches!(&page.screen, ScreenRoute::Example(name) if examples::find_first(name).is_some());
-    let is_authored = run_store.walkthrough().is_some_and(|view| view.has_author());
+    let is_authored = run_store.walkthroughs().walkthrough().is_some_and(|view| view.has_author());
     page.shows_marks || is_authored && !is_first
 }

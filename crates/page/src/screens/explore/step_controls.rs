@@ -12,7 +12,6 @@ use crate::panels::violation::EarlierRunButton;
 use crate::runs::examples::{self, Opening};
 use crate::state::hooks::{use_page, use_run_store, use_view};
 use crate::state::page_handle::PageHandle;
-use crate::state::run_store::RunStore;
 use crate::state::setup::screen_route::ScreenRoute;
 use crate::widgets::button::{close_button, page_button};
 use crate::widgets::frame::{BACK_BUTTON, MAIN_BUTTON, StepBar, main_button};
@@ -29,9 +28,10 @@ fn find_example(page: &PageHandle) -> Option<&str> {
 #[component]
 pub fn StepControls() -> Html {
     let (run_store, page) = (use_run_store(), use_page());
-    let view = use_view(RunStore::walkthrough);
-    let (has_time, has_script, is_editing) =
-        *use_view(|it| (source::has_running_time(it), it.has_script(), it.is_editing_script()));
+    let view = use_view(|run_store| run_store.walkthroughs().walkthrough());
+    let (has_time, has_script, is_editing) = *use_view(|it| {
+        (source::has_running_time(it), it.scripts().has_script(), it.scripts().is_editing_script())
+    });
     let example = find_example(&page);
     // The link that has opened an example is gone, so the keyboard goes on from the main button.
     use_effect_with(example.map(String::from), |name| {
@@ -57,13 +57,13 @@ pub fn StepControls() -> Html {
     };
     let on_seek = Callback::from(clone!([run_store], move |step| {
         run_store.pause();
-        run_store.show_step(step);
+        run_store.walkthroughs().show_step(step);
     }));
     let close = clone!([page], move |_: MouseEvent| match page.screen {
         ScreenRoute::Example(_) => page.show(ScreenRoute::Explore),
-        _ => page.run_store().end_walkthrough(),
+        _ => page.run_store().walkthroughs().end_walkthrough(),
     });
-    let edit = |page: &PageHandle| page.run_store().edit_script();
+    let edit = |page: &PageHandle| page.run_store().scripts().edit_script();
 
     html! {
         <StepBar back={commands::draw_with_class("previous-caption", BACK_BUTTON)} {main} {on_seek}
@@ -88,8 +88,9 @@ pub fn StepControls() -> Html {
 #[component]
 pub fn WaysOn() -> Html {
     let page = use_page();
-    let steps =
-        *use_view(|run_store| run_store.walkthrough().map(|view| (view.is_example(), view.is_at_last())));
+    let steps = *use_view(|run_store| {
+        run_store.walkthroughs().walkthrough().map(|view| (view.is_example(), view.is_at_last()))
+    });
     let (is_original, is_over) = steps.unwrap_or((false, true));
     let example = find_example(&page);
     html! {

@@ -129,7 +129,8 @@ pub fn LessonScreen(props: &ChildrenProps) -> Html {
 
     // A solution has captions of its own.
     let has_captions = *use_view(|run_store| {
-        run_store.walkthrough().is_some() && !scripted_run_playback::shows_prediction(run_store)
+        run_store.walkthroughs().walkthrough().is_some()
+            && !scripted_run_playback::shows_prediction(run_store)
     });
     let step = open.as_ref().map(|open| (Rc::as_ptr(&open.loaded), open.progress.step));
     let columns = *use_memo(step, |_| open.as_ref().and_then(source::predict_last_index).unwrap_or(0));

@@ -229,7 +229,7 @@ pub fn term_of(run_store: &RunStore, thing: InlineReferenceTarget) -> Option<Ter
 /// Whether a clip is still playing. It ends at its last event, or at a violation that stops it.
 pub fn is_playing_clip(run_store: &RunStore) -> bool {
     let is_unfinished = !run_store.with_timeline(Timeline::is_at_end) && !run_store.is_stopped_by_violation();
-    run_store.walkthrough().is_some() && (is_unfinished || run_store.is_animating())
+    run_store.walkthroughs().walkthrough().is_some() && (is_unfinished || run_store.is_animating())
 }
 
 // The lesson's own runs.

@@ -199,8 +199,8 @@ impl ServerEditorController {
         let document = RunDocument::from_text(text).map_err(|why| why.to_string());
         match document.and_then(|it| run_store.open_document(&it).map_err(|why| why.to_string())) {
             Ok(()) => {
-                run_store.pass_violations_in_walkthrough();
-                run_store.show_moment(report.opens_at.unwrap_or(u64::MAX));
+                run_store.walkthroughs().pass_violations_in_walkthrough();
+                run_store.walkthroughs().show_moment(report.opens_at.unwrap_or(u64::MAX));
                 self.show_opened_run(kind, code);
             }
             Err(why) => run_store.notify(NoticeKind::Error, why),
@@ -230,7 +230,7 @@ impl ServerEditorController {
         match run.kind {
             RunKind::Live(scene) => self.watch(scene),
             _ if run.code != self.shown_code() => self.test(),
-            _ => self.run_store().show_step(0),
+            _ => self.run_store().walkthroughs().show_step(0),
         }
     }
 

@@ -18,7 +18,7 @@ pub fn guests(run_store: &RunStore) -> (ServerSet, bool) {
 
 /// Whether nothing will happen in a live run, because no server has set a timer.
 pub fn lacks_timers(run_store: &RunStore) -> bool {
-    run_store.is_at_start() && run_store.with_run(|run| run.world().next_us().is_none())
+    run_store.walkthroughs().is_at_start() && run_store.with_run(|run| run.world().next_us().is_none())
 }
 
 /// Returns the latest step of the learner's code whose lines are known.

@@ -55,7 +55,7 @@ impl RunStore {
     }
 
     fn advance(&self, passed_ms: f64) {
-        if self.advance_by_steps(passed_ms) {
+        if self.walkthroughs().advance_by_steps(passed_ms) {
             return;
         }
         if self.move_start().is_some() && !self.is_manual() {
@@ -64,7 +64,7 @@ impl RunStore {
 
         let speed_max = self
             .continue_reading(passed_ms)
-            .or_else(|| self.continue_step(passed_ms))
+            .or_else(|| self.walkthroughs().continue_step(passed_ms))
             .unwrap_or(f64::INFINITY);
         let reader = self.awaited_reader();
         let speed = self.with_run(|run| self.frame_speed(run.world(), reader)).min(speed_max);
@@ -97,7 +97,7 @@ impl RunStore {
         }
 
         self.pause_on_violation();
-        if self.is_walkthrough_over() {
+        if self.walkthroughs().is_walkthrough_over() {
             self.pause();
         } else if self.with_timeline(|timeline| timeline.awaits_answers() && !timeline.is_live()) {
             self.pause();

@@ -18,7 +18,7 @@ impl RunStore {
 
     /// Returns the summary of the script's round that has led to the displayed moment.
     fn round_summary(&self) -> Option<RunHeadline> {
-        let script = self.script()?;
+        let script = self.scripts().script()?;
         let transcript = &script.played.transcript;
         let at = (0..script.done).rfind(|at| transcript.is_step(*at))?;
         transcript.lines[at].summary.clone()
@@ -30,7 +30,7 @@ impl RunStore {
     }
 
     fn marked_caption(&self, since: Option<u64>) -> MarkedCaption {
-        if let Some(caption) = self.narrated_caption().filter(|_| since.is_none()) {
+        if let Some(caption) = self.walkthroughs().narrated_caption().filter(|_| since.is_none()) {
             return caption;
         }
         let has_begun = since.is_none_or(|since| self.with_shown(|run| run.world().events() > since));
@@ -52,7 +52,7 @@ impl RunStore {
         let scope = since.map_or(CaptionScope::Run, |since| {
             let move_start = if self.is_playing() || self.is_animating() {
                 None
-            } else if self.has_walkthrough() {
+            } else if self.walkthroughs().has_walkthrough() {
                 Some(since)
             } else {
                 self.move_start()

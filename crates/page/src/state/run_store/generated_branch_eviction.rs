@@ -71,8 +71,12 @@ mod tests {
                 .unwrap()
         };
         let run_store = create(1);
-        let present =
-            |seed| run_store.open_as_walkthrough(create(seed).recording(), "Example", Vec::new(), 0).unwrap();
+        let present = |seed| {
+            run_store
+                .walkthroughs()
+                .open_as_walkthrough(create(seed).recording(), "Example", Vec::new(), 0)
+                .unwrap()
+        };
         let count_own =
             || run_store.document().branches.iter().filter(|it| it.recording.setup.seed.0 == 1).count();
         let first = run_store.with_timeline(|timeline| timeline.branch().id());
@@ -84,7 +88,7 @@ mod tests {
         assert_eq!(count_own(), BRANCHES_MAX);
 
         present(2);
-        assert!(run_store.walkthrough().is_some());
+        assert!(run_store.walkthroughs().walkthrough().is_some());
         run_store.go_back();
         assert_eq!(count_own(), BRANCHES_MAX);
     }

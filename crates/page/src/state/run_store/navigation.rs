@@ -190,7 +190,7 @@ impl RunStore {
         self.claim_branch(self.with_timeline(|timeline| timeline.branch().id()));
         self.announce_new_branch();
         self.save_branches();
-        self.end_walkthrough();
+        self.walkthroughs().end_walkthrough();
     }
 
     /// Names a new branch after its first action, and notifies the user.
@@ -308,10 +308,10 @@ impl RunStore {
     pub fn open_document(&self, document: &RunDocument) -> Result<(), RecordingError> {
         self.replace_timeline(Timeline::open(document)?);
         self.0.playback.set_playing(false);
-        self.start_walkthrough_if_captioned();
+        self.walkthroughs().start_walkthrough_if_captioned();
         if let Some(text) = &document.script {
-            self.attach_script(text);
-            self.edit_script();
+            self.scripts().attach_script(text);
+            self.scripts().edit_script();
         }
         let target = document.open.events.map_or(SeekTarget::End, SeekTarget::Events);
         self.seek_in_opened_branch(target, document.open.playing);

@@ -16,7 +16,7 @@ impl RunStore {
     /// Returns the reader, unless a walkthrough or the user's own moves set the pace.
     fn reader(&self) -> Option<Reader> {
         let reader = self.0.reading.borrow().reader()?;
-        (!self.has_walkthrough() && !self.is_manual()).then_some(reader)
+        (!self.walkthroughs().has_walkthrough() && !self.is_manual()).then_some(reader)
     }
 
     /// Returns the reader if playback waits for it.

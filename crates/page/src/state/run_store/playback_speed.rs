@@ -104,21 +104,21 @@ impl RunStore {
     /// The speed at which messages move, in virtual seconds per real second. Fast-forwarding does not change it.
     #[must_use]
     pub fn speed(&self) -> f64 {
-        self.0.playback.base_speed().max(self.walkthrough_speed_min())
+        self.0.playback.base_speed().max(self.walkthroughs().walkthrough_speed_min())
     }
 
     /// Sets a constant speed, which also holds for later runs.
     pub fn set_speed(&self, speed: f64) {
         if speed.is_finite() {
             self.0.playback.choose_speed(Some(speed));
-            self.set_walkthrough_speed_min(0.0);
+            self.walkthroughs().set_walkthrough_speed_min(0.0);
         }
     }
 
     /// Forgets the speed that was set.
     pub fn use_automatic_speed(&self) {
         self.0.playback.choose_speed(None);
-        self.set_walkthrough_speed_min(0.0);
+        self.walkthroughs().set_walkthrough_speed_min(0.0);
     }
 
     /// The speed of a frame that begins in this world.
@@ -150,7 +150,7 @@ impl RunStore {
             let stops = run.world().events() == before
                 || reader.is_some_and(|reader| self.note_line(timeline, reader))
                 || self.must_stop_for_violation(run)
-                || self.has_walkthrough() && timeline.is_at_end();
+                || self.walkthroughs().has_walkthrough() && timeline.is_at_end();
             if stops || self.frame_speed(run.world(), reader) < speed {
                 return;
             }

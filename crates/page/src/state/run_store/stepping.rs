@@ -56,7 +56,7 @@ impl RunStore {
     /// next stop. In an idle cluster there is none, so the step ends once every timeout has had its chance.
     pub fn step_to_next_caption(&self) {
         self.finish_seek();
-        if self.next_step() || self.has_walkthrough() {
+        if self.walkthroughs().next_step() || self.walkthroughs().has_walkthrough() {
             return;
         }
         // A violation would stay in the caption, whatever happens after it.
@@ -116,7 +116,7 @@ impl RunStore {
     /// Pauses, and undoes the last step. If no step led here, goes to the story's previous stop.
     pub fn step_back(&self) {
         self.finish_seek();
-        if self.previous_step() || self.has_walkthrough() {
+        if self.walkthroughs().previous_step() || self.walkthroughs().has_walkthrough() {
             return;
         }
         self.0.playback.set_playing(false);
@@ -174,15 +174,15 @@ impl RunStore {
     /// Pauses, and runs events until `is_done` says so after one of them, or none is left.
     fn step_until(&self, mut is_done: impl FnMut() -> bool) {
         // Nothing happens after the end of a script.
-        if self.script().is_some_and(|script| script.is_at_end) {
+        if self.scripts().script().is_some_and(|script| script.is_at_end) {
             return;
         }
         self.0.playback.set_playing(false);
         self.0.playback.cancel_seek();
         self.0.reading.borrow_mut().cancel();
         self.dismiss_idle_notice();
-        if self.is_walkthrough_over() {
-            self.end_walkthrough();
+        if self.walkthroughs().is_walkthrough_over() {
+            self.walkthroughs().end_walkthrough();
         }
 
         let step = || self.0.timeline.borrow_mut().step();

@@ -2,7 +2,6 @@
 
 use super::RunStore;
 use super::gesture_history::GestureHistory;
-use super::mode::RunMode;
 use wavetank_base::i18n::say;
 use wavetank_timeline::{BRANCHES_MAX, EVENTS_MAX, SeekTarget, Timeline};
 
@@ -38,60 +37,53 @@ impl RunStore {
 
     /// The number of actions up to this moment, or of the script's edits.
     fn count_changes(&self) -> usize {
-        match &*self.0.mode.borrow() {
-            RunMode::Interactive { .. } => self.with_run(|run| run.actions().len()),
-            RunMode::Scripted { script, .. } => script.history.count_edits(),
-        }
+        let edits = self.scripts().with_history(|history| history.count_edits());
+        edits.unwrap_or_else(|| self.with_run(|run| run.actions().len()))
     }
 
     /// Records that the changes from position `first` on belong together.
     pub(super) fn end_gesture(&self, first: usize) {
         let end = self.count_changes();
-        match &mut *self.0.mode.borrow_mut() {
-            RunMode::Interactive { gestures, .. } => gestures.record(first..end),
-            RunMode::Scripted { script, .. } => script.history.join_edits(first),
+        if self.scripts().with_history(|history| history.join_edits(first)).is_none() {
+            self.0.gestures.borrow_mut().record(first..end);
+        }
+    }
+
+    /// Makes the actions so far a part of the run that *Undo* doesn't remove.
+    pub fn keep_all_actions(&self) {
+        if !self.scripts().has_script() {
+            self.0.gestures.borrow_mut().keep_actions(self.with_run(|run| run.actions().len()));
         }
     }
 
     #[must_use]
     pub fn can_undo(&self) -> bool {
-        match &*self.0.mode.borrow() {
-            RunMode::Interactive { gestures, .. } => {
-                gestures.can_undo(self.with_timeline(|timeline| timeline.recording().actions.len()))
-            }
-            RunMode::Scripted { script, .. } => script.history.can_undo(),
-        }
+        let actions = self.with_timeline(|timeline| timeline.recording().actions.len());
+        self.scripts()
+            .with_history(|it| it.can_undo())
+            .unwrap_or_else(|| self.0.gestures.borrow().can_undo(actions))
     }
 
     #[must_use]
     pub fn can_redo(&self) -> bool {
-        match &*self.0.mode.borrow() {
-            RunMode::Interactive { gestures, .. } => gestures.can_redo(),
-            RunMode::Scripted { script, .. } => script.history.can_redo(),
-        }
+        self.scripts().with_history(|it| it.can_redo()).unwrap_or_else(|| self.0.gestures.borrow().can_redo())
     }
 
     /// Whether *Undo* may return to the run that was open before this one.
     #[must_use]
     pub fn can_undo_opening(&self) -> bool {
-        match &*self.0.mode.borrow() {
-            // One press too many must not leave the run, and with it what Redo has.
-            RunMode::Interactive { gestures, .. } => !gestures.can_redo() && self.back_target().is_some(),
-            RunMode::Scripted { .. } => false,
-        }
+        // One press too many must not leave the run, and with it what Redo has.
+        !self.scripts().has_script() && !self.can_redo() && self.back_target().is_some()
     }
 
     /// Removes the branch's last gesture, and returns to the moment before it. In a script, takes back the last edit.
     pub fn undo(&self) {
         self.finish_seek();
-        let mut mode = self.0.mode.borrow_mut();
-        let RunMode::Interactive { gestures, .. } = &mut *mode else {
-            drop(mode);
-            return self.undo_edit(false);
-        };
-        let Some(kept) = gestures.undo(&self.0.timeline.borrow()) else { return };
-        let gestures = std::mem::take(gestures);
-        drop(mode);
+        if self.scripts().has_script() {
+            return self.scripts().undo_edit(false);
+        }
+        let Some(kept) = self.0.gestures.borrow_mut().undo(&self.0.timeline.borrow()) else { return };
+        let gestures = self.0.gestures.take();
 
         self.0.autosave.copy_if_protected();
         truncate(&mut self.0.timeline.borrow_mut(), kept);
@@ -101,14 +93,11 @@ impl RunStore {
 
     /// Returns to the run as it was before the last [`RunStore::undo`].
     pub fn redo(&self) {
-        let mut mode = self.0.mode.borrow_mut();
-        let RunMode::Interactive { gestures, .. } = &mut *mode else {
-            drop(mode);
-            return self.undo_edit(true);
-        };
-        let Some(timeline) = gestures.redo() else { return };
-        let gestures = std::mem::take(gestures);
-        drop(mode);
+        if self.scripts().has_script() {
+            return self.scripts().undo_edit(true);
+        }
+        let Some(timeline) = self.0.gestures.borrow_mut().redo() else { return };
+        let gestures = self.0.gestures.take();
 
         self.0.timeline.replace(timeline);
         self.show_changed_branch(gestures);
@@ -120,6 +109,6 @@ impl RunStore {
         self.claim_branch(self.with_timeline(|timeline| timeline.branch().id()));
         self.save_branches();
         self.save_position();
-        self.0.mode.replace(RunMode::Interactive { gestures, walkthrough: None });
+        self.0.gestures.replace(gestures);
     }
 }

@@ -8,8 +8,7 @@ use wavetank_timeline::Run;
 impl RunStore {
     /// Whether the run has an undismissed violation, and is set to pause for one.
     pub(super) fn must_stop_for_violation(&self, run: &Run) -> bool {
-        let passes = self.0.mode.borrow().walkthrough().is_some_and(|it| it.passes_violations);
-        !passes && self.0.violation_stops.must_stop(run.violations().len())
+        !self.walkthroughs().passes_violations() && self.0.violation_stops.must_stop(run.violations().len())
     }
 
     pub fn is_stopped_by_violation(&self) -> bool {

@@ -11,12 +11,12 @@ mod steps;
 pub use numbering::Numbering;
 pub use steps::Step;
 
-use super::RunStore;
+use super::WeakRunStore;
 use super::caption::MarkedCaption;
 use super::navigation::PreviousBranchOrRun;
 use numbering::Place;
 use pace::Pace;
-use std::cell::OnceCell;
+use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 use wavetank_base::i18n::say;
 use wavetank_explain::sentences::CaptionText;
@@ -57,7 +57,7 @@ pub(super) struct CaptionedWalkthroughState {
     /// The entry that the picture marks throughout, since all captions are about it.
     entry: Option<(Index, Term)>,
     /// Whether it plays on after a violation.
-    pub(super) passes_violations: bool,
+    passes_violations: bool,
     pace: Pace,
 }
 
@@ -114,17 +114,44 @@ impl WalkthroughView {
     }
 }
 
+/// The store of a run's walkthrough.
+pub struct WalkthroughStore {
+    run: WeakRunStore,
+    open: RefCell<Option<CaptionedWalkthroughState>>,
+}
+
 // Reading.
-impl RunStore {
+impl WalkthroughStore {
+    pub(super) fn new(run: WeakRunStore) -> WalkthroughStore {
+        WalkthroughStore { run, open: RefCell::default() }
+    }
+
+    /// Whether a recorded run is being shown step by step.
+    #[must_use]
+    pub fn has_walkthrough(&self) -> bool {
+        self.open.borrow().is_some()
+    }
+
+    /// Whether the walkthrough shows a recording, which unlike a script isn't the user's to edit.
+    #[must_use]
+    pub fn has_recorded_walkthrough(&self) -> bool {
+        self.has_walkthrough() && !self.run.get().scripts().has_script()
+    }
+
+    /// Whether the walkthrough plays on after a violation.
+    pub(super) fn passes_violations(&self) -> bool {
+        self.open.borrow().as_ref().is_some_and(|it| it.passes_violations)
+    }
+
     /// Returns the walkthrough of the open branch, if there is one.
     #[must_use]
     pub fn walkthrough(&self) -> Option<WalkthroughView> {
-        let mode = self.0.mode.borrow();
-        let walkthrough = mode.walkthrough()?;
+        let open = self.open.borrow();
+        let walkthrough = open.as_ref()?;
         // A round that moves nothing ends at the same moment as the line before it.
-        let lines = mode.script().map_or(0, |script| script.count_done(self.count_events()));
+        let lines = self.run.get().scripts().count_done_lines();
         let is_done = |step: &Step| step.lines <= lines && self.has_passed((step.branch, step.until));
-        let branch = self.with_timeline(|timeline| timeline.branch().id());
+        let branch = self.run.get().with_timeline(|timeline| timeline.branch().id());
         walkthrough.branches.contains(&branch).then(|| WalkthroughView {
             title: Rc::clone(&walkthrough.title),
             steps: Rc::clone(&walkthrough.steps),
@@ -135,7 +162,7 @@ impl RunStore {
 
     /// Whether a place lies at or before the moment that is shown.
     fn has_passed(&self, (branch, until): Place) -> bool {
-        self.with_timeline(|timeline| {
+        self.run.get().with_timeline(|timeline| {
             let (current, events) = (timeline.branch(), timeline.run().world().events());
             let shared = current.origin().map_or(0, |(_, fork)| fork).min(events);
             until <= if branch == current.id() { events } else { shared }
@@ -144,13 +171,13 @@ impl RunStore {
 
     /// Whether the moment that is shown is one at which *Next* stops.
     fn is_at_step(&self, view: &WalkthroughView) -> bool {
-        view.step().is_some_and(|step| step.until == self.count_events())
-            || view.is_at_last() && self.with_timeline(Timeline::is_at_end)
+        view.step().is_some_and(|step| step.until == self.run.get().count_events())
+            || view.is_at_last() && self.run.get().with_timeline(Timeline::is_at_end)
     }
 
     /// Returns the narrator's caption of the current step. A run that is paused between two steps has its own.
     pub(super) fn narrated_caption(&self) -> Option<MarkedCaption> {
-        let view = self.walkthrough().filter(|view| self.is_playing() || self.is_at_step(view))?;
+        let view = self.walkthrough().filter(|view| self.run.get().is_playing() || self.is_at_step(view))?;
         Some(view.step()?.narration.as_ref()?.caption.clone())
     }
 
@@ -161,8 +188,8 @@ impl RunStore {
 
     /// Returns the copies of the entry that all captions are about, if there is such an entry.
     pub fn authored_subject(&self) -> Option<Subject> {
-        let (index, term) = self.0.mode.borrow().walkthrough()?.entry?;
-        let servers = self.with_shown(|run| {
+        let (index, term) = self.open.borrow().as_ref()?.entry?;
+        let servers = self.run.get().with_shown(|run| {
             let nodes = run.world().servers().iter().map(|server| &server.node);
             nodes.filter(|node| node.log().term_at(index) == Some(term)).map(|node| node.id()).collect()
         });
@@ -171,26 +198,33 @@ impl RunStore {
 
     /// Whether a walkthrough has reached the end of its branch.
     pub(super) fn is_walkthrough_over(&self) -> bool {
-        self.has_walkthrough() && self.with_timeline(Timeline::is_at_end)
+        self.has_walkthrough() && self.run.get().with_timeline(Timeline::is_at_end)
     }
 }
 
 // Opening and closing.
-impl RunStore {
+impl WalkthroughStore {
     fn with_walkthrough<T>(&self, change: impl FnOnce(&mut CaptionedWalkthroughState) -> T) -> Option<T> {
-        self.0.mode.borrow_mut().walkthrough_mut().map(change)
+        self.open.borrow_mut().as_mut().map(change)
+    }
+
+    /// Replaces or ends the walkthrough. A script ends with its walkthrough.
+    pub(super) fn set_walkthrough(&self, walkthrough: Option<CaptionedWalkthroughState>) {
+        self.run.get().scripts().close_script();
+        self.open.replace(walkthrough);
     }
 
     fn start_walkthrough(&self, branches: Vec<BranchId>, title: Rc<str>, from: u64, events_max: u64) {
         // Stopping time rearranges the picture, which must not happen at the first press.
-        let first = self.with_timeline(|timeline| timeline.recording().actions.first().cloned());
+        let first = self.run.get().with_timeline(|timeline| timeline.recording().actions.first().cloned());
         let stops_time = first
             .is_some_and(|it| it.action == Action::Manual { on: true } && it.when == RunTimestamp::default());
         let from = from.max(u64::from(stops_time));
-        let steps = self.with_timeline(|timeline| steps::list_steps(timeline, &branches, from, events_max));
+        let steps =
+            self.run.get().with_timeline(|timeline| steps::list_steps(timeline, &branches, from, events_max));
         let walkthrough = steps.map(|it| CaptionedWalkthroughState::new(branches, title, from, it));
-        self.0.mode.borrow_mut().set_walkthrough(walkthrough);
-        self.0.updates.request_urgent();
+        self.set_walkthrough(walkthrough);
+        self.run.get().0.updates.request_urgent();
     }
 
     /// Opens a recording as a walkthrough, paused at event `from`. The narrator tells what follows the last caption. It
@@ -202,47 +236,49 @@ impl RunStore {
         captions: Vec<Caption>,
         from: u64,
     ) -> Result<(), RecordingError> {
-        self.0.autosave.copy_if_protected();
+        self.run.get().0.autosave.copy_if_protected();
         let title = title.into();
-        let branch = self.add_generated_branch(recording, &title, captions)?;
+        let branch = self.run.get().add_generated_branch(recording, &title, captions)?;
 
-        let before = self.with_timeline(|timeline| timeline.branch().id());
-        self.pause();
-        self.0.timeline.borrow_mut().switch(branch);
+        let before = self.run.get().with_timeline(|timeline| timeline.branch().id());
+        self.run.get().pause();
+        self.run.get().0.timeline.borrow_mut().switch(branch);
         if branch != before {
-            self.push_back_history(PreviousBranchOrRun::Branch(before));
+            self.run.get().push_back_history(PreviousBranchOrRun::Branch(before));
         }
 
-        self.reset_view();
-        self.save_branches();
+        self.run.get().reset_view();
+        self.run.get().save_branches();
         self.start_walkthrough(vec![branch], title, from, EVENTS_MAX);
-        self.seek(SeekTarget::Events(self.with_walkthrough(|walkthrough| walkthrough.from).unwrap_or(from)));
+        self.run
+            .get()
+            .seek(SeekTarget::Events(self.with_walkthrough(|walkthrough| walkthrough.from).unwrap_or(from)));
         Ok(())
     }
 
     /// Starts a walkthrough of the open branch, if that has captions.
     pub(super) fn start_walkthrough_if_captioned(&self) {
-        let (branches, title): (Vec<_>, Rc<str>) = self.with_timeline(|timeline| {
+        let (branches, title): (Vec<_>, Rc<str>) = self.run.get().with_timeline(|timeline| {
             let first = timeline.branch();
             let goes_on = |branch: &&Branch| branch.origin().is_some_and(|(parent, _)| parent == first.id());
             let branches = std::iter::once(first).chain(timeline.branches().filter(goes_on));
             (branches.filter(|it| !it.captions().is_empty()).map(Branch::id).collect(), first.name().into())
         });
-        if branches.first() == Some(&self.with_timeline(|timeline| timeline.branch().id())) {
+        if branches.first() == Some(&self.run.get().with_timeline(|timeline| timeline.branch().id())) {
             self.start_walkthrough(branches, title, 0, UNASKED_EVENTS_MAX);
         }
     }
 
     fn narrate_open_branch(&self, events_max: u64) {
         let (branch, name) =
-            self.with_timeline(|timeline| (timeline.branch().id(), timeline.document().name));
+            self.run.get().with_timeline(|timeline| (timeline.branch().id(), timeline.document().name));
         let title = if name.is_empty() { say!("panel-recording").into() } else { name };
         self.start_walkthrough(vec![branch], title.into(), 0, events_max);
     }
 
     /// Gives steps to a run that was opened from a file or a link, unless it is meant to play on, or is long.
     pub fn offer_walkthrough(&self, plays: bool) {
-        let has_actions = self.with_timeline(|timeline| !timeline.recording().actions.is_empty());
+        let has_actions = self.run.get().with_timeline(|timeline| !timeline.recording().actions.is_empty());
         if !self.has_walkthrough() && !plays && has_actions {
             self.narrate_open_branch(UNASKED_EVENTS_MAX);
             self.with_walkthrough(|walkthrough| walkthrough.numbering = Numbering::None);
@@ -279,16 +315,18 @@ impl RunStore {
 
     /// Rebuilds the narrator's steps after the language has changed.
     pub fn translate_walkthrough(&self) {
-        self.translate_script();
+        self.run.get().scripts().translate_script();
         self.with_walkthrough(|it| {
             if it.kind == WalkthroughKind::Script {
                 return;
             }
-            let steps =
-                self.with_timeline(|timeline| steps::list_steps(timeline, &it.branches, it.from, EVENTS_MAX));
+            let steps = self
+                .run
+                .get()
+                .with_timeline(|timeline| steps::list_steps(timeline, &it.branches, it.from, EVENTS_MAX));
             it.steps = Rc::new(steps.unwrap_or_default());
         });
-        self.0.updates.request_urgent();
+        self.run.get().0.updates.request_urgent();
     }
 
     /// Lets the open walkthrough play to its end, where a violation may have its consequence.
@@ -298,21 +336,14 @@ impl RunStore {
 
     /// Whether the user is only watching steps, and so has no use for controls in the picture.
     pub fn is_watching(&self) -> bool {
-        self.walkthrough().is_some() && !self.is_editing_script()
-    }
-
-    /// Makes the actions so far a part of the run that *Undo* doesn't remove.
-    pub fn keep_all_actions(&self) {
-        if let Some(gestures) = self.0.mode.borrow_mut().gestures_mut() {
-            gestures.keep_actions(self.with_run(|run| run.actions().len()));
-        }
+        self.walkthrough().is_some() && !self.run.get().scripts().is_editing_script()
     }
 
     /// Ends the walkthrough. The run stays at its current moment.
     pub fn end_walkthrough(&self) {
         if self.has_walkthrough() {
-            self.0.mode.borrow_mut().set_walkthrough(None);
-            self.0.updates.request_urgent();
+            self.set_walkthrough(None);
+            self.run.get().0.updates.request_urgent();
         }
     }
 }

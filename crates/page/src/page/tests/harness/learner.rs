@@ -123,7 +123,7 @@ impl Learner {
 
     /// Lets a predicted event, a `play` block or a solution play to its end.
     pub fn watch(&self) {
-        if self.run().has_walkthrough() {
+        if self.run().walkthroughs().has_walkthrough() {
             self.settle();
         }
     }

@@ -26,7 +26,7 @@ const VALUE_CHARS: usize = RESULT_CHARS - 2;
 pub fn list_shown_clients(run_store: &RunStore, run: &Run) -> Vec<ClientId> {
     let can_send = commands::offers_sides(run_store) || commands::step_uses_local_clients(run_store);
     // Hide idle clients in manual mode and in walkthroughs, where they would clutter the picture.
-    let invites = can_send && !run.world().is_manual() && !run_store.has_walkthrough();
+    let invites = can_send && !run.world().is_manual() && !run_store.walkthroughs().has_walkthrough();
     let hosts = if invites {
         run_store.with_timeline(|it| sides::list_hosts(run, it.term_history()))
     } else {
@@ -41,7 +41,7 @@ pub fn list_shown_clients(run_store: &RunStore, run: &Run) -> Vec<ClientId> {
     };
     let local = list_local_clients(run, used, hosts);
 
-    let is_story = run_store.has_walkthrough() && !commands::is_lesson(run_store);
+    let is_story = run_store.walkthroughs().has_walkthrough() && !commands::is_lesson(run_store);
     let is_shown = |client: &&Client| match client.id {
         id if id.is_local() => false,
         _ if client.tick_us.is_some() || client.call.is_some() => true,
@@ -113,7 +113,7 @@ pub fn read_clients(run_store: &RunStore, run: &Run) -> Vec<ClientView> {
         Some(client) => {
             let view = read_client(run, client, run_store.selection().get());
             // The text of a lesson or an example may refer to any client, and to any result.
-            let is_free = !commands::is_lesson(run_store) && !run_store.has_walkthrough();
+            let is_free = !commands::is_lesson(run_store) && !run_store.walkthroughs().has_walkthrough();
             let is_old = is_free && !view.is_stale && has_old_result(run, client);
             let is_unnamed =
                 is_free && client.serial == 0 && id == ClientId::PERSON && !run.world().is_manual();

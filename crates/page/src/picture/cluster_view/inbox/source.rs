@@ -51,7 +51,7 @@ pub struct MessageCard {
 
 /// Whether this is the recording of a learner's failed test. Its only card is the message that a step handles.
 pub fn shows_handled_message(run_store: &RunStore, world: &World) -> bool {
-    run_store.has_walkthrough() && !world.guest_ids().is_empty() && !world.is_black_box()
+    run_store.walkthroughs().has_walkthrough() && !world.guest_ids().is_empty() && !world.is_black_box()
 }
 
 /// Returns the message that a learner's server has just got.

@@ -30,23 +30,27 @@ pub fn read_current(
     layers: Option<&LessonDisplaySettings>,
 ) -> Option<ServerDecisionView> {
     // A part of a figure has many decisions, and its last one may be about another entry than the caption.
-    if run_store.authored_subject().is_some() && !run_store.is_animating() {
+    if run_store.walkthroughs().authored_subject().is_some() && !run_store.is_animating() {
         return None;
     }
     let is_manual = run_store.is_manual();
-    let is_whole_step = layers.is_some() && (!is_manual || run_store.walkthrough().is_some());
+    let is_whole_step = layers.is_some() && (!is_manual || run_store.walkthroughs().walkthrough().is_some());
     let plays_solution = layers.is_some_and(|it| it.plays_solution);
-    let start =
-        match run_store.walkthrough().filter(|view| plays_solution || view.kind == WalkthroughKind::Script) {
-            // The caption tells the last move, which begins where the one before ends.
-            Some(view) => Some(view.steps.iter().take(view.done).nth_back(1).map_or(0, |step| step.until)),
-            None if is_whole_step => Some(0),
-            None => run_store.move_start(),
-        };
+    let start = match run_store
+        .walkthroughs()
+        .walkthrough()
+        .filter(|view| plays_solution || view.kind == WalkthroughKind::Script)
+    {
+        // The caption tells the last move, which begins where the one before ends.
+        Some(view) => Some(view.steps.iter().take(view.done).nth_back(1).map_or(0, |step| step.until)),
+        None if is_whole_step => Some(0),
+        None => run_store.move_start(),
+    };
     let start = start.filter(|_| is_manual || !run_store.is_playing());
     let start = start.map(|start| start.max(layers.map_or(0, |layers| layers.since)));
     let is_at_rest = !run_store.is_playing() && !run_store.is_animating();
-    let has_caption = layers.map_or_else(|| run_store.is_narrated(), |layers| layers.has_caption);
+    let has_caption =
+        layers.map_or_else(|| run_store.walkthroughs().is_narrated(), |layers| layers.has_caption);
     let caption =
         if has_caption && start.is_some() { run_store.caption(layers.map(|it| it.since)) } else { None };
     // A solution's step may have several decisions, of which the narrator tells one.

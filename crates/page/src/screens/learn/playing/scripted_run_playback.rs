@@ -20,7 +20,10 @@ const SHOWN_S: f64 = 8.0;
 /// Whether the current playback is a predicted event or a `play` block.
 #[must_use]
 pub fn shows_prediction(run_store: &RunStore) -> bool {
-    run_store.walkthrough().is_some_and(|playback| playback.kind == WalkthroughKind::Prediction)
+    run_store
+        .walkthroughs()
+        .walkthrough()
+        .is_some_and(|playback| playback.kind == WalkthroughKind::Prediction)
 }
 
 /// Records the learner's answer, if any, and plays the predicted event.
@@ -91,7 +94,10 @@ pub fn show_evidence(page: &PageHandle) {
     if let Some(QuizEvidenceRun { title, run, from }) =
         lesson_progress_store::lesson(page).and_then(|open| open.evidence().cloned())
     {
-        play(run_store, run_store.open_as_walkthrough(run, title.to_string(), Vec::new(), from));
+        play(
+            run_store,
+            run_store.walkthroughs().open_as_walkthrough(run, title.to_string(), Vec::new(), from),
+        );
     }
 }
 
@@ -137,10 +143,15 @@ fn start_solution(page: &PageHandle, is_demonstration: bool) {
     match (&open.experiment, open.step().solutions.first()) {
         (Some(experiment), _) => play(
             run_store,
-            run_store.open_as_walkthrough(experiment.recording.clone(), title.to_string(), Vec::new(), 0),
+            run_store.walkthroughs().open_as_walkthrough(
+                experiment.recording.clone(),
+                title.to_string(),
+                Vec::new(),
+                0,
+            ),
         ),
         // The plot moves its slider itself.
-        (None, Some(_)) if open.step().scene.measure.is_some() => run_store.end_walkthrough(),
+        (None, Some(_)) if open.step().scene.measure.is_some() => run_store.walkthroughs().end_walkthrough(),
         (None, Some(solution)) => show(run_store, source::solution(&open, solution), &title),
         (None, None) => return,
     }
@@ -157,17 +168,18 @@ fn show_prediction(run_store: &RunStore, clip: Result<PlaybackClip, LessonError>
     let is_valid = clip.is_ok();
     show(run_store, clip, &say!("learn-happens"));
     if is_valid {
-        run_store.mark_as_prediction();
+        run_store.walkthroughs().mark_as_prediction();
     }
 }
 
 fn show(run_store: &RunStore, clip: Result<PlaybackClip, LessonError>, title: &LocalizedText) {
     match clip {
         Ok(PlaybackClip { recording, from, from_us, lasts_us }) => {
-            let opened = run_store.open_as_walkthrough(recording, title.to_string(), Vec::new(), from);
+            let opened =
+                run_store.walkthroughs().open_as_walkthrough(recording, title.to_string(), Vec::new(), from);
             play(run_store, opened.map(|()| skip_to_just_before(run_store, from_us)));
-            run_store.pass_violations_in_walkthrough();
-            run_store.set_walkthrough_speed_min(lasts_us as f64 / 1e6 / SHOWN_S);
+            run_store.walkthroughs().pass_violations_in_walkthrough();
+            run_store.walkthroughs().set_walkthrough_speed_min(lasts_us as f64 / 1e6 / SHOWN_S);
         }
         Err(error) => report_lesson_error(run_store, &error),
     }
@@ -186,7 +198,7 @@ fn play(run_store: &RunStore, presented: Result<(), RecordingError>) {
         Ok(()) => {
             // `play` dismisses the violations so far, so finish seeking first to include those of the setup.
             run_store.finish_seek();
-            run_store.skip_reading();
+            run_store.walkthroughs().skip_reading();
             run_store.play();
         }
         Err(error) => run_store.notify(NoticeKind::Error, error.to_string()),
@@ -198,5 +210,5 @@ pub fn replay_with_rules_on(page: &PageHandle) {
     let run_store = &page.run_store();
     let Some(open) = lesson_progress_store::lesson(page) else { return };
     let Some(experiment) = &open.experiment else { return };
-    report_error(run_store, run_store.repair_and_replay(Rules::without(&experiment.rules)));
+    report_error(run_store, run_store.walkthroughs().repair_and_replay(Rules::without(&experiment.rules)));
 }

@@ -137,7 +137,7 @@ pub fn next(page: &PageHandle) {
     let keeps_run = (goes_on || open.experiment.is_some()) && open.step().opening.is_none();
     let clip = (keeps_run && open.step().plays).then(|| source::play_on(run_store, &open)).flatten();
     if keeps_run && (clip.is_some() || !open.step().plays) {
-        run_store.end_walkthrough();
+        run_store.walkthroughs().end_walkthrough();
         run_store.pause();
         begin_attempt(page, source::start_from_current_run(run_store, &open));
         clip.into_iter().for_each(|clip| scripted_run_playback::play_clip(run_store, clip));
@@ -186,7 +186,7 @@ pub fn move_as_presenter(page: &PageHandle, forward: bool) -> bool {
 
 fn present_neighbour(page: &PageHandle, open: &OpenLessonState, forward: bool) -> bool {
     let run_store = &page.run_store();
-    let solution = run_store.walkthrough().filter(|_| open.step_state.shows_solution);
+    let solution = run_store.walkthroughs().walkthrough().filter(|_| open.step_state.shows_solution);
     let is_predicted =
         source::is_playing_clip(run_store) && scripted_run_playback::shows_prediction(run_store);
     match forward {

@@ -117,7 +117,7 @@ fn watch(page: &PageHandle, TrialRun { recording, from, lasts_us, .. }: TrialRun
 }
 
 fn return_to_plot(page: &PageHandle) {
-    page.run_store().end_walkthrough();
+    page.run_store().walkthroughs().end_walkthrough();
     page.run_store().pause();
     lesson_progress_store::update_lesson(page, |open| open.step_state.watched = None);
 }

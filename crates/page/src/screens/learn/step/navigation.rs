@@ -180,7 +180,7 @@ impl<'a> Navigation<'a> {
     }
 
     fn draw_replay(&self) -> Html {
-        let replay = |page: &PageHandle| page.run_store().restart_walkthrough();
+        let replay = |page: &PageHandle| page.run_store().walkthroughs().restart_walkthrough();
         html! { if self.has_played && !self.is_task { { page_button(self.page, "lesson-replay", say!("learn-replay"), "quiet", replay) } } }
     }
 

@@ -24,7 +24,8 @@ fn a_remote_shows_every_solution_to_its_end_and_stores_nothing() {
         let mut shown = Vec::new();
         while press(&tab, true) {
             let open = tab.lesson();
-            let is_over = tab.0.run_store().walkthrough().is_some_and(|view| view.is_at_last());
+            let is_over =
+                tab.0.run_store().walkthroughs().walkthrough().is_some_and(|view| view.is_at_last());
             if open.step_state.shows_solution && (is_over || !open.has_captions()) {
                 shown.push(open.progress.step);
             }
@@ -54,7 +55,7 @@ fn back_undoes_a_demonstration() {
 fn a_remote_demonstrates_nothing_of_an_assignment() {
     let tab = StudentTab::in_assignment(&Rc::default(), QUIZ, TASK);
     assert!(press(&tab, true));
-    assert!(tab.lesson().progress.step > TASK && !tab.0.run_store().has_walkthrough());
+    assert!(tab.lesson().progress.step > TASK && !tab.0.run_store().walkthroughs().has_walkthrough());
 }
 
 #[test]

@@ -207,7 +207,7 @@ fn replay(run_store: &RunStore) {
     run_store.0.timeline.borrow_mut().seek(SeekTarget::Events(0), u64::MAX);
     run_store.0.playback.set_view_us(0.0);
     let branch = run_store.with_timeline(|timeline| timeline.branch().id());
-    run_store.0.mode.borrow_mut().set_walkthrough(Some(CaptionedWalkthroughState::new(
+    run_store.walkthroughs().set_walkthrough(Some(CaptionedWalkthroughState::new(
         vec![branch],
         "replay".into(),
         0,
@@ -235,8 +235,8 @@ fn a_replay_that_ends_during_a_wait_stops_at_its_end() {
 fn the_speed_of_a_replay_ends_with_it() {
     let run_store = elected(7);
     replay(&run_store);
-    run_store.set_walkthrough_speed_min(0.5);
+    run_store.walkthroughs().set_walkthrough_speed_min(0.5);
     assert_eq!(run_store.speed(), 0.5);
-    run_store.end_walkthrough();
+    run_store.walkthroughs().end_walkthrough();
     assert_eq!((run_store.speed(), run_store.playback().is_speed_automatic()), (SPEED_DEFAULT, true));
 }

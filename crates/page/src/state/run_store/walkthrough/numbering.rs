@@ -1,7 +1,7 @@
 //! The steps that addresses and programs count: a run's captions, or else its actions. *Next* may stop elsewhere.
 
+use super::WalkthroughStore;
 use super::steps::{list_action_ends, list_captions};
-use crate::state::run_store::RunStore;
 use wavetank_timeline::BranchId;
 
 /// What `step=N`, `next-step` and `previous-step` count in a walkthrough.
@@ -16,12 +16,12 @@ pub enum Numbering {
 /// A branch, and a number of events in it.
 pub(super) type Place = (BranchId, u64);
 
-impl RunStore {
+impl WalkthroughStore {
     fn list_numbered(&self) -> Option<Vec<Place>> {
-        let mode = self.0.mode.borrow();
-        let walkthrough = mode.walkthrough().filter(|it| it.numbering != Numbering::None)?;
+        let open = self.open.borrow();
+        let walkthrough = open.as_ref().filter(|it| it.numbering != Numbering::None)?;
         let list = || {
-            self.with_timeline(|timeline| match walkthrough.numbering {
+            self.run.get().with_timeline(|timeline| match walkthrough.numbering {
                 Numbering::Actions => {
                     let ends = list_action_ends(timeline.recording(), walkthrough.from);
                     ends.into_iter().map(|until| (timeline.branch().id(), until)).collect()
@@ -48,15 +48,15 @@ impl RunStore {
     pub fn find_step_number(&self) -> Option<usize> {
         let (done, _) = self.count_numbered()?;
         let until = self.list_numbered()?.get(done.checked_sub(1)?)?.1;
-        (until == self.count_events()).then_some(done)
+        (until == self.run.get().count_events()).then_some(done)
     }
 
     /// Shows the moment after the step of this number, or after the last one. Number 0 is the start.
     pub fn show_numbered(&self, number: usize) {
         let Some(places) = self.list_numbered() else { return };
-        self.set_draft(None);
+        self.run.get().scripts().set_draft(None);
         self.end_lead_in();
-        self.forget_line();
+        self.run.get().scripts().forget_line();
         match places[..number.min(places.len())].last() {
             Some(place) => self.go_to_place(*place),
             None => self.show_step(0),
@@ -66,15 +66,15 @@ impl RunStore {
     /// Advances to the end of the next numbered step, or else by one event.
     pub fn next_numbered(&self) {
         match self.count_numbered() {
-            Some((done, count)) if done < count => self.animate(|| self.show_numbered(done + 1)),
-            Some(_) => self.animate(|| self.go_to_event(self.count_events() + 1)),
-            None => self.step_event(),
+            Some((done, count)) if done < count => self.run.get().animate(|| self.show_numbered(done + 1)),
+            Some(_) => self.run.get().animate(|| self.go_to_event(self.run.get().count_events() + 1)),
+            None => self.run.get().step_event(),
         }
     }
 
     /// Ends a walkthrough that nobody has asked for, so that a program can run past its end.
     pub fn end_unnumbered_walkthrough(&self) {
-        if self.0.mode.borrow().walkthrough().is_some_and(|it| it.numbering == Numbering::None) {
+        if self.open.borrow().as_ref().is_some_and(|it| it.numbering == Numbering::None) {
             self.end_walkthrough();
         }
     }

@@ -2,8 +2,9 @@
 //! lead-in of a long one, to spend its time on the last steps.
 
 use super::Step;
+use super::WalkthroughStore;
+use crate::state::run_store::SPEED_MAX;
 use crate::state::run_store::reading_time::{reading_ms, reading_speed};
-use crate::state::run_store::{RunStore, SPEED_MAX};
 use wavetank_explain::story::Importance;
 use wavetank_sim::Action;
 use wavetank_timeline::Timeline;
@@ -53,7 +54,7 @@ fn find_first_read(steps: &[Step], mut left_ms: f64) -> usize {
     0
 }
 
-impl RunStore {
+impl WalkthroughStore {
     fn with_pace<T>(&self, change: impl FnOnce(&mut Pace) -> T) -> Option<T> {
         self.with_walkthrough(|walkthrough| change(&mut walkthrough.pace))
     }
@@ -66,7 +67,7 @@ impl RunStore {
     /// Sets a minimum speed, which lasts until the walkthrough ends.
     pub fn set_walkthrough_speed_min(&self, speed: f64) {
         self.with_pace(|pace| pace.speed_min = speed.min(SPEED_MAX));
-        self.0.updates.request_urgent();
+        self.run.get().0.updates.request_urgent();
     }
 
     pub(crate) fn walkthrough_speed_min(&self) -> f64 {
@@ -77,16 +78,16 @@ impl RunStore {
     pub fn play_walkthrough_within(&self, seconds: f64) {
         let Some(view) = self.walkthrough() else { return };
         self.with_pace(|pace| pace.first_read = find_first_read(&view.steps, seconds * 1000.0));
-        self.set_walkthrough_speed_min(self.with_timeline(Timeline::end_us) as f64 / 1e6 / seconds);
+        self.set_walkthrough_speed_min(self.run.get().with_timeline(Timeline::end_us) as f64 / 1e6 / seconds);
         self.pass_violations_in_walkthrough();
-        self.play();
+        self.run.get().play();
     }
 
     /// Whether steps are passing too quickly for their captions.
     #[must_use]
     pub fn is_in_lead_in(&self) -> bool {
         let first_read = self.with_pace(|pace| pace.first_read).unwrap_or(0);
-        self.is_playing() && self.walkthrough().is_some_and(|view| view.done < first_read)
+        self.run.get().is_playing() && self.walkthrough().is_some_and(|view| view.done < first_read)
     }
 
     /// Gives every step its time, since whoever goes back wants to see what was skipped.
@@ -111,7 +112,7 @@ impl RunStore {
         let view = self.walkthrough()?;
         let step = view.step()?;
         let is_read = self.with_pace(|pace| !pace.skips_reading)?
-            && self.0.playback.is_speed_automatic()
+            && self.run.get().0.playback.is_speed_automatic()
             && !self.is_in_lead_in();
         is_read.then(|| step_reading_ms(step))
     }
@@ -122,16 +123,17 @@ impl RunStore {
         let view = self.walkthrough()?;
         let told_us = view.steps.get(view.done)?.narration.as_ref().map(|it| it.at_us);
         let next_us = told_us.or_else(|| {
-            self.with_timeline(|timeline| {
+            self.run.get().with_timeline(|timeline| {
                 timeline.recording().actions.get(timeline.run().actions().len()).map(|next| next.when.at_us)
             })
         })?;
-        (left_ms > 0.0).then(|| reading_speed(self.0.playback.view_us(), next_us, left_ms + passed_ms))
+        (left_ms > 0.0)
+            .then(|| reading_speed(self.run.get().0.playback.view_us(), next_us, left_ms + passed_ms))
     }
 
     /// Plays a manual-mode walkthrough one step at a time. Returns `false` if no such walkthrough is open.
     pub(crate) fn advance_by_steps(&self, passed_ms: f64) -> bool {
-        let stands_still = self.with_timeline(|timeline| {
+        let stands_still = self.run.get().with_timeline(|timeline| {
             let (run, actions) = (timeline.run(), &timeline.recording().actions);
             // Such a recording begins by stopping time, and all of it would otherwise pass in one frame.
             let stops_now = actions.get(run.actions().len()).is_some_and(|next| {
@@ -146,14 +148,14 @@ impl RunStore {
         let Some(shown_ms) = self.time_step(passed_ms) else { return false };
         let step_ms =
             if self.is_in_lead_in() { JUMP_MS } else { self.current_reading_ms().unwrap_or(STEP_MS) };
-        if shown_ms >= step_ms && !self.is_animating() {
+        if shown_ms >= step_ms && !self.run.get().is_animating() {
             match self.with_pace(Pace::end_step).flatten() {
                 Some(step) => self.show_step(step),
                 None if self.next_step() => {}
-                None => self.go_to_event(self.count_events() + 1),
+                None => self.go_to_event(self.run.get().count_events() + 1),
             }
-            self.set_playing(!self.is_walkthrough_over());
-            self.pause_on_violation();
+            self.run.get().set_playing(!self.is_walkthrough_over());
+            self.run.get().pause_on_violation();
         }
         true
     }

@@ -1,6 +1,7 @@
 //! Walkthroughs that explain a violation: its last steps, and the same run with its rules on.
 
-use crate::state::run_store::{NoticeKind, RunStore, SelectedItem};
+use super::WalkthroughStore;
+use crate::state::run_store::{NoticeKind, SelectedItem};
 use std::sync::Arc;
 use wavetank_base::i18n::say;
 use wavetank_check::Violation;
@@ -16,11 +17,11 @@ const LAST_STEPS: usize = 10;
 /// How many events before a violation are searched for those steps.
 const LAST_EVENTS: u64 = 20_000;
 
-impl RunStore {
+impl WalkthroughStore {
     /// Opens a walkthrough of the last steps of the servers involved in a violation. Fails if the run cannot
     /// be replayed.
     pub fn replay_last_steps(&self, violation: &Violation) -> Result<(), RecordingError> {
-        let (recording, (marks, from)) = self.with_timeline(|timeline| {
+        let (recording, (marks, from)) = self.run.get().with_timeline(|timeline| {
             let last = violation.event.0;
             let trace = timeline.trace(last.saturating_sub(LAST_EVENTS), last + 1, usize::MAX);
             let concerned = |event: &&Arc<Event>| {
@@ -46,7 +47,7 @@ impl RunStore {
     /// Replays the run with the rules that are off in `rules` switched on, up to the first step that one of
     /// them refuses. Fails if the run cannot be replayed.
     pub fn repair_and_replay(&self, rules: Rules) -> Result<(), RecordingError> {
-        let recording = self.whole_recording().with_rules_on(rules);
+        let recording = self.run.get().whole_recording().with_rules_on(rules);
         let title = String::from(say!("run-repaired", rules = rules_off(rules)));
 
         let (mut run, mut script) = ReplayCursor::begin(&recording)?;
@@ -84,13 +85,13 @@ impl RunStore {
                     0,
                 )?;
                 self.show_step(1);
-                self.0.selection.set(server.map(SelectedItem::Server));
+                self.run.get().0.selection.set(server.map(SelectedItem::Server));
             }
             None => {
                 let held = run.violations().is_empty();
                 self.open_as_walkthrough(recording, title, Vec::new(), 0)?;
                 self.show_step(usize::MAX);
-                self.notify(NoticeKind::Note, say!("run-repair-refused-nothing", held));
+                self.run.get().notify(NoticeKind::Note, say!("run-repair-refused-nothing", held));
             }
         }
         Ok(())

@@ -7,9 +7,10 @@ mod history;
 use super::steps::{Step, narrate};
 use super::{CaptionedWalkthroughState, Numbering, WalkthroughKind};
 use crate::browser::language::PageLanguage;
-use crate::state::run_store::{NoticeKind, RunAuthor, RunStore};
+use crate::state::run_store::{NoticeKind, RunAuthor, WeakRunStore};
 use draft::RoundDraft;
 use history::EditHistory;
+use std::cell::RefCell;
 use std::rc::Rc;
 use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_explain::sentences::CaptionText;
@@ -43,7 +44,7 @@ impl PartialEq for PlayedScript {
     }
 }
 
-pub(in crate::state::run_store) struct OpenScript {
+struct OpenScript {
     played: Rc<PlayedScript>,
     /// How many lines the user has asked to see. Several lines may end at one moment.
     shown: Option<usize>,
@@ -52,7 +53,7 @@ pub(in crate::state::run_store) struct OpenScript {
     /// Whether its lines are shown. A script from a link is only watched, until the user edits it.
     is_editing: bool,
     draft: Option<RoundDraft>,
-    pub history: EditHistory,
+    history: EditHistory,
 }
 
 /// The state of the script, as panels show it.
@@ -97,7 +98,7 @@ impl OpenScript {
     }
 
     /// Returns how many lines have begun at the moment after `events` events.
-    pub(super) fn count_done(&self, events: u64) -> usize {
+    fn count_done(&self, events: u64) -> usize {
         let transcript = &self.played.transcript;
         let shown = self.shown.filter(|count| transcript.count_events(*count) == events);
         shown.unwrap_or_else(|| transcript.count_done(events))
@@ -140,36 +141,70 @@ fn create_timeline(transcript: &Transcript, name: String) -> Result<Timeline, Lo
     Timeline::open(&document).map_err(|why| why.said())
 }
 
+/// The store of the script that plays the run, if one does. Its lines are then the steps of the run's walkthrough.
+pub struct ScriptStore {
+    run: WeakRunStore,
+    open: RefCell<Option<OpenScript>>,
+}
+
 // Opening and closing.
-impl RunStore {
+impl ScriptStore {
+    pub(in crate::state::run_store) fn new(run: WeakRunStore) -> ScriptStore {
+        ScriptStore { run, open: RefCell::default() }
+    }
+
     fn with_script<T>(&self, access: impl FnOnce(&mut OpenScript) -> T) -> Option<T> {
-        self.0.mode.borrow_mut().script_mut().map(access)
+        self.open.borrow_mut().as_mut().map(access)
+    }
+
+    pub(super) fn close_script(&self) {
+        self.open.take();
+    }
+
+    /// Calls `change`, which would otherwise close the script.
+    pub(super) fn keep_open_during(&self, change: impl FnOnce()) {
+        let script = self.open.take();
+        change();
+        self.open.replace(script);
+    }
+
+    /// Returns how many lines lie before the moment that is shown.
+    pub(super) fn count_done_lines(&self) -> usize {
+        self.open.borrow().as_ref().map_or(0, |script| script.count_done(self.run.get().count_events()))
+    }
+
+    /// Reads or changes what *Undo* remembers, if a script is open.
+    pub(in crate::state::run_store) fn with_history<T>(
+        &self,
+        access: impl FnOnce(&mut EditHistory) -> T,
+    ) -> Option<T> {
+        self.with_script(|script| access(&mut script.history))
     }
 
     #[must_use]
     pub fn has_script(&self) -> bool {
-        self.0.mode.borrow().script().is_some()
+        self.open.borrow().as_ref().is_some()
     }
 
     #[must_use]
     pub fn is_editing_script(&self) -> bool {
-        self.0.mode.borrow().script().is_some_and(|script| script.is_editing)
+        self.open.borrow().as_ref().is_some_and(|script| script.is_editing)
     }
 
     /// Shows the lines of the open script.
     pub fn edit_script(&self) {
         self.with_script(|script| script.is_editing = true);
-        self.0.updates.request_urgent();
+        self.run.get().0.updates.request_urgent();
     }
 
     #[must_use]
     pub fn script(&self) -> Option<ScriptView> {
-        let mode = self.0.mode.borrow();
-        let script @ OpenScript { played, draft, history, .. } = mode.script()?;
+        let open = self.open.borrow();
+        let script @ OpenScript { played, draft, history, .. } = open.as_ref()?;
         Some(ScriptView {
             played: Rc::clone(played),
-            done: script.count_done(self.count_events()),
-            is_at_end: self.walkthrough()?.is_at_last(),
+            done: script.count_done(self.run.get().count_events()),
+            is_at_end: self.run.get().walkthroughs().walkthrough()?.is_at_last(),
             is_known: script.is_known,
             is_editing: script.is_editing,
             draft: *draft,
@@ -183,8 +218,8 @@ impl RunStore {
         let transcript = Transcript::play(text)?;
         let timeline = create_timeline(&transcript, say!("what-if").into())?;
         let author = if editing::has_moves(text) { RunAuthor::User } else { RunAuthor::Page };
-        self.0.notices.dismiss_shown();
-        self.open_as(author, || self.replace_timeline(timeline));
+        self.run.get().0.notices.dismiss_shown();
+        self.run.get().open_as(author, || self.run.get().replace_timeline(timeline));
         self.begin_script(transcript, EditHistory::new(moment.map(Rc::from)), true);
         self.show_line(usize::MAX);
         Ok(())
@@ -193,31 +228,31 @@ impl RunStore {
     /// Opens a shared script as a new run, at the step with this number. The outcomes of later lines are hidden.
     pub fn open_script_at(&self, text: &str, number: usize) -> Result<(), LocalizedText> {
         self.open_script(text, None)?;
-        self.0.autosave.set_author(RunAuthor::Page);
+        self.run.get().0.autosave.set_author(RunAuthor::Page);
         self.with_script(|script| {
             script.is_known = false;
             script.is_editing = !editing::has_moves(text);
         });
-        self.show_numbered(number);
+        self.run.get().walkthroughs().show_numbered(number);
         Ok(())
     }
 
     /// Makes the open run editable, if it is exactly what this script plays. Returns whether it is.
     pub fn attach_script(&self, text: &str) -> bool {
-        let recording = self.with_timeline(|timeline| {
+        let recording = self.run.get().with_timeline(|timeline| {
             (timeline.branches().count() == 1).then(|| timeline.recording().clone())
         });
         let Some(transcript) = recording.and_then(|it| Transcript::of_recording(text, &it)) else {
             return false;
         };
-        self.0.timeline.borrow_mut().set_script(transcript.text());
-        self.save_branches();
+        self.run.get().0.timeline.borrow_mut().set_script(transcript.text());
+        self.run.get().save_branches();
         self.begin_script(transcript, EditHistory::default(), false);
         true
     }
 
     fn begin_script(&self, transcript: Transcript, history: EditHistory, is_editing: bool) {
-        let branch = self.with_timeline(|timeline| timeline.branch().id());
+        let branch = self.run.get().with_timeline(|timeline| timeline.branch().id());
         let title = say!("what-if").to_string().into();
         let steps = list_steps(&transcript, branch);
         let mut walkthrough = CaptionedWalkthroughState::new(vec![branch], title, transcript.from, steps);
@@ -226,13 +261,15 @@ impl RunStore {
         let is_known = history.can_undo() || history.can_redo();
         let played = PlayedScript::new(transcript);
         let script = OpenScript { played, shown: None, is_known, is_editing, draft: None, history };
-        self.0.mode.borrow_mut().begin_script(script, walkthrough);
-        self.0.updates.request_urgent();
+        self.run.get().walkthroughs().set_walkthrough(Some(walkthrough));
+        self.run.get().0.gestures.take();
+        self.open.replace(Some(script));
+        self.run.get().0.updates.request_urgent();
     }
 
     /// Returns the actions that let time run again. There are none if it's running.
     pub fn plan_resuming_time(&self) -> Vec<Action> {
-        self.with_run(|run| {
+        self.run.get().with_run(|run| {
             let resumed = moves::let_time_run(run);
             resumed.actions()[run.actions().len()..].iter().map(|it| it.action.clone()).collect()
         })
@@ -240,26 +277,26 @@ impl RunStore {
 
     /// Continues from the moment that is shown, in a new run with running time. The script's run stays as it is.
     pub fn let_time_run(&self) {
-        let recording = self.with_run(|run| moves::let_time_run(run).recording());
-        match self.load(&recording) {
+        let recording = self.run.get().with_run(|run| moves::let_time_run(run).recording());
+        match self.run.get().load(&recording) {
             Ok(()) => {
-                self.0.notices.dismiss_shown();
-                self.keep_all_actions();
-                self.play();
+                self.run.get().0.notices.dismiss_shown();
+                self.run.get().keep_all_actions();
+                self.run.get().play();
             }
-            Err(why) => self.notify(NoticeKind::Error, why.said()),
+            Err(why) => self.run.get().notify(NoticeKind::Error, why.said()),
         }
     }
 }
 
 // Moving between lines.
-impl RunStore {
+impl ScriptStore {
     /// Shows the moment after this many lines.
     pub fn show_line(&self, count: usize) {
         let Some(view) = self.script() else { return };
         self.with_script(|script| script.show(count));
         self.set_draft(None);
-        self.go_to_event(view.played.transcript.count_events(count));
+        self.run.get().walkthroughs().go_to_event(view.played.transcript.count_events(count));
     }
 
     /// Lets the moment decide again how many lines are done.

@@ -193,20 +193,23 @@ fn show_me_plays_to_the_end_and_each_caption_that_it_shows_can_be_read() {
     for (rule, is_long) in [("oneVotePerTerm", false), ("commitOnlyCurrentTerm", true), ("preVote", true)] {
         let file = std::fs::read_to_string(format!("../../static/broken/{rule}.json")).unwrap();
         let run_store = run_store(&Setup::new(5, 7));
-        run_store.open_as_walkthrough(Recording::from_json(&file).unwrap(), rule, Vec::new(), 0).unwrap();
-        run_store.play_walkthrough_within(15.0);
+        run_store
+            .walkthroughs()
+            .open_as_walkthrough(Recording::from_json(&file).unwrap(), rule, Vec::new(), 0)
+            .unwrap();
+        run_store.walkthroughs().play_walkthrough_within(15.0);
         run_store.frame(FRAME_MS);
-        assert_eq!(run_store.is_in_lead_in(), is_long, "{rule}");
+        assert_eq!(run_store.walkthroughs().is_in_lead_in(), is_long, "{rule}");
 
-        let steps = run_store.walkthrough().unwrap().steps;
+        let steps = run_store.walkthroughs().walkthrough().unwrap().steps;
         let mut shown_ms = vec![0.0; steps.len() + 1];
         while run_store.is_playing() {
-            if !run_store.is_in_lead_in() {
-                shown_ms[run_store.walkthrough().unwrap().done] += FRAME_MS;
+            if !run_store.walkthroughs().is_in_lead_in() {
+                shown_ms[run_store.walkthroughs().walkthrough().unwrap().done] += FRAME_MS;
             }
             run_store.frame(FRAME_MS);
         }
-        assert_eq!(run_store.walkthrough().unwrap().done, steps.len(), "{rule}");
+        assert_eq!(run_store.walkthroughs().walkthrough().unwrap().done, steps.len(), "{rule}");
 
         let shown = Vec::from_iter(steps.iter().zip(&shown_ms[1..steps.len()]).filter(|(_, ms)| **ms > 0.0));
         assert!(shown.len() >= 2, "{rule}: {shown:#?}");

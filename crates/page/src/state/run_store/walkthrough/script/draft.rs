@@ -1,6 +1,7 @@
 //! The round for which the user is tapping servers.
 
-use crate::state::run_store::{RunStore, SelectedItem};
+use super::ScriptStore;
+use crate::state::run_store::SelectedItem;
 use wavetank_raft::{Index, ServerId, ServerSet};
 use wavetank_scripts::what_if::moves;
 
@@ -29,21 +30,21 @@ impl RoundDraft {
     }
 }
 
-impl RunStore {
+impl ScriptStore {
     #[must_use]
     pub fn draft(&self) -> Option<RoundDraft> {
-        self.0.mode.borrow().script()?.draft
+        self.open.borrow().as_ref()?.draft
     }
 
     pub fn set_draft(&self, draft: Option<RoundDraft>) {
         self.with_script(|script| script.draft = draft);
-        self.0.updates.request_urgent();
+        self.run.get().0.updates.request_urgent();
     }
 
     /// Selects a server, or else adds it to the round that is being drafted, or removes it.
     pub fn choose_server(&self, id: ServerId) {
         let Some(mut draft) = self.draft() else {
-            return self.0.selection.set(Some(SelectedItem::Server(id)));
+            return self.run.get().0.selection.set(Some(SelectedItem::Server(id)));
         };
         if draft.chosen.contains(id) || id == draft.server {
             draft.chosen.remove(id)

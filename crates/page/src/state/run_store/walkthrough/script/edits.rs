@@ -1,14 +1,15 @@
 //! Edits of the open script, and their *Undo*.
 
+use super::ScriptStore;
 use super::create_timeline;
 use super::history::{EditHistory, Version};
 use crate::browser::language::PageLanguage;
 use crate::state::run_store::step_animation::ShownTime;
-use crate::state::run_store::{NoticeKind, RunAuthor, RunStore};
+use crate::state::run_store::{NoticeKind, RunAuthor};
 use wavetank_base::i18n::LocalizedText;
 use wavetank_scripts::what_if::{Transcript, editing};
 
-impl RunStore {
+impl ScriptStore {
     /// Replaces the run with that of another version of the script.
     fn replace_script(
         &self,
@@ -16,14 +17,15 @@ impl RunStore {
         change: impl FnOnce(&mut EditHistory, Version),
     ) -> Result<(), LocalizedText> {
         let Some(view) = self.script() else { return Ok(()) };
-        let timeline = create_timeline(&transcript, self.with_timeline(|timeline| timeline.document().name))?;
+        let timeline =
+            create_timeline(&transcript, self.run.get().with_timeline(|timeline| timeline.document().name))?;
         let mut history = self.with_script(|script| std::mem::take(&mut script.history)).unwrap_or_default();
         change(&mut history, (view.played.transcript.text(), view.done));
 
-        self.0.timeline.replace(timeline);
-        self.reset_view();
-        self.0.autosave.set_author(RunAuthor::User);
-        self.save_branches();
+        self.run.get().0.timeline.replace(timeline);
+        self.run.get().reset_view();
+        self.run.get().0.autosave.set_author(RunAuthor::User);
+        self.run.get().save_branches();
         // A change of language replaces the script too, and that is no edit.
         let is_editing = view.is_editing || history.can_undo();
         self.begin_script(transcript, history, is_editing);
@@ -63,14 +65,14 @@ impl RunStore {
         let before = done.saturating_sub(new.lines().count());
         self.apply_edit(transcript)?;
         self.show_line(before);
-        self.animate_step(ShownTime::All, || self.show_line(done));
+        self.run.get().animate_step(ShownTime::All, || self.show_line(done));
         Ok(())
     }
 
-    /// Like [`RunStore::add_lines`], with a refusal as a notice.
+    /// Like [`ScriptStore::add_lines`], with a refusal as a notice.
     pub fn add_lines_or_warn(&self, lines: &[String]) {
         if let Err(why) = self.add_lines(&lines.join("\n")) {
-            self.notify(NoticeKind::Error, why);
+            self.run.get().notify(NoticeKind::Error, why);
         }
     }
 
@@ -96,7 +98,7 @@ impl RunStore {
         let Some((text, done)) = version else { return };
         match Transcript::play(&text).and_then(|transcript| self.replace_script(transcript, change)) {
             Ok(()) => self.show_line(done),
-            Err(why) => self.notify(NoticeKind::Error, why),
+            Err(why) => self.run.get().notify(NoticeKind::Error, why),
         }
     }
 }
