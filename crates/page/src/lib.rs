@@ -18,17 +18,17 @@
 //! | `panels` | panels and dialogs |
 //! | `export` | pictures and files to download |
 //! | `screens` | Explore, Learn, the game, Write your own, experiments, teaching and imports |
-//! | `page` | the root component, routing, the keyboard and startup |
+//! | `app` | the root component, routing, the keyboard and startup |
 
 // The unit tests are native. Only `tests/browser` runs in WebAssembly.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
+mod app;
 mod browser;
 mod commands;
 mod export;
 mod jobs;
 mod labels;
-mod page;
 mod panels;
 mod picture;
 mod runs;
@@ -36,4 +36,4 @@ mod screens;
 mod state;
 mod widgets;
 
-pub use page::startup::{start_page, start_worker};
+pub use app::startup::{start_page, start_worker};

@@ -2,10 +2,10 @@
 
 use super::rendered::Rendered;
 use super::tab::Tab;
+use crate::app::app::{App, AppProps};
+use crate::app::router;
 use crate::browser::host;
 use crate::commands;
-use crate::page::app::{App, AppProps};
-use crate::page::router;
 use crate::runs::address_bar;
 use crate::state::page_handle::PageHandle;
 use crate::state::run_store::RunStore;

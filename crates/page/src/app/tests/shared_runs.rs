@@ -2,8 +2,8 @@
 
 use super::harness::probes::{act, assert_contains, digest, follow_fragment, render_within, take_notices};
 use super::harness::tab::Tab;
+use crate::app::file_routing::{self, FileDestination, FileDropContext};
 use crate::browser::host::{SITE, block_on};
-use crate::page::file_routing::{self, FileDestination, FileDropContext};
 use crate::panels::share::{ShareStartPoint, make_link, source};
 use crate::runs::saved_runs::run_list_operations::parse_runs;
 use crate::widgets::share_link_field::{ShareLinkField, ShareLinkStatus};

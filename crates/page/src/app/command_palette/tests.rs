@@ -2,8 +2,8 @@
 
 use super::lesson_and_example_index::{PaletteSearchCorpus, parse_for_search};
 use super::source::{CommandPaletteResult, CommandPaletteTarget, find_results};
+use crate::app::random_navigation_tests::open_page;
 use crate::commands::CommandContext;
-use crate::page::random_navigation_tests::open_page;
 use crate::screens::learn::course::summary::sections::{SummarySection, read_sections};
 use crate::screens::learn::state::course_index::CourseIndexEntry;
 use crate::state::run_store::{NoAutosave, RunStore};

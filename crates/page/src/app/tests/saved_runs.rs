@@ -2,10 +2,10 @@
 
 use super::harness::probes::{act, assert_contains, digest, render_within, take_notices};
 use super::harness::tab::Tab;
+use crate::app::startup;
+use crate::app::storage_and_history::BrowserHistory;
 use crate::browser::host::{self, BROWSER, SITE, block_on};
 use crate::commands::{self, CommandContext};
-use crate::page::startup;
-use crate::page::storage_and_history::BrowserHistory;
 use crate::panels::drawer::saved_runs::{SavedRunListContext, SavedRunsPanel, list_unshown, rows};
 use crate::runs::saved_runs::run_list_operations::{self as list, RunOwnerTab, SavedRunListEntry};
 use crate::runs::saved_runs::{self, BrowserAutosave, indexed_db};

@@ -1,10 +1,10 @@
 //! The page's header: the navigation and the course button.
 
+use crate::app::live_region::LiveRegion;
 use crate::browser::dom;
 use crate::browser::files;
 use crate::browser::hooks::clone;
 use crate::commands::{self, CommandButtonLocation, FILES_ID};
-use crate::page::live_region::LiveRegion;
 use crate::panels::drawer::rules_panel::RulesOffButton;
 use crate::runs::{address_bar, new_run};
 use crate::screens::learn;

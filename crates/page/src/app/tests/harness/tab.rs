@@ -4,11 +4,11 @@
 //! in for the effects that load things.
 
 use super::rendered::Rendered;
+use crate::app::app::{self, App, AppProps};
+use crate::app::storage_and_history::BrowserHistory;
+use crate::app::{router, startup};
 use crate::browser::host::{self, BROWSER, SITE, block_on};
 use crate::commands::{self, CommandContext};
-use crate::page::app::{self, App, AppProps};
-use crate::page::storage_and_history::BrowserHistory;
-use crate::page::{router, startup};
 use crate::panels::{console, request_field};
 use crate::runs::{examples, new_run};
 use crate::state::page_handle::{AddressBar, BrowserServices, PageHandle};

@@ -3,7 +3,7 @@
 use super::harness::staging::{of_servers, open_step, paused_at, use_control, watch};
 use super::harness::steps::state;
 use super::harness::tab::Tab;
-use crate::page::router;
+use crate::app::router;
 use crate::screens::learn::playing::step_navigation;
 use crate::screens::learn::work::student_profiles;
 use crate::state::setup::screen_route::ScreenRoute;
