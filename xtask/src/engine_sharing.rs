@@ -67,7 +67,7 @@ fn the_site_and_the_package_share_an_engine_without_words() {
 #[test]
 fn the_documented_test_commands_share_an_engine() {
     let plain = list_engine(&[]);
-    let guide = repo_files::read("CONTRIBUTING.md").unwrap();
+    let guide = ["CONTRIBUTING.md", "tests/README.md"].map(|file| repo_files::read(file).unwrap()).concat();
     let mut selections = BTreeSet::new();
     for command in guide.split("cargo test ").skip(1) {
         let mut words = command.split(['`', '#', '\n']).next().unwrap().split(' ');

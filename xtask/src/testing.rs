@@ -1,6 +1,6 @@
 //! `cargo xtask test`: runs the tests in phases, and prints each phase's duration and the overall counts.
 //!
-//! Without a flag it runs the quick tier. `CONTRIBUTING.md` says what the other tiers add.
+//! Without a flag it runs the quick tier. `tests/README.md` says what the other tiers add.
 
 mod counts;
 mod javascript_tests;
