@@ -46,6 +46,14 @@ pub enum Solution {
     Slider(u64),
 }
 
+impl Solution {
+    /// Creates the solution of a learner whose turn in `run` began after `from` events.
+    #[must_use]
+    pub fn of_run(from: u64, run: Recording) -> Solution {
+        Solution::Run { from, run: run.into() }
+    }
+}
+
 /// A learner's progress in one lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]

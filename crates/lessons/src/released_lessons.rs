@@ -102,7 +102,7 @@ pub fn find_first_version(lesson: &str) -> Option<&'static str> {
 }
 
 /// Lists the titles that this version of a built-in lesson has had.
-pub fn list_former_titles<'a>(version: &'a str) -> impl Iterator<Item = &'a str> {
+pub fn list_former_titles(version: &str) -> impl Iterator<Item = &str> {
     FORMER_TITLES.iter().filter(move |(other, _)| *other == version).flat_map(|(_, titles)| *titles)
 }
 

@@ -71,7 +71,7 @@ impl Replay {
         }
 
         self.advance(recording.end, began_us)?;
-        Some(Solution::Run { from, run: self.new.recording().into() })
+        Some(Solution::of_run(from, self.new.recording()))
     }
 
     /// Brings the old run to a moment, and lets as much happen in the new one.

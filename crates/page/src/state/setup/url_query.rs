@@ -6,7 +6,7 @@ use wavetank_addresses::page_address::PageAddress;
 use wavetank_addresses::url_query;
 use wavetank_base::i18n::say;
 use wavetank_grading::StageRange;
-use wavetank_raft::{Options, Rule};
+use wavetank_raft::Rule;
 use wavetank_sim::options::{rows, short};
 use wavetank_sim::sites::SiteLayout;
 use wavetank_sim::{Setup, SimOptions};
@@ -146,7 +146,7 @@ mod tests {
         assert_eq!(
             wanted.setup.options,
             SimOptions {
-                raft: Options { heartbeat_us: 20_000, ..SimOptions::raftscope().raft },
+                raft: wavetank_raft::Options { heartbeat_us: 20_000, ..SimOptions::raftscope().raft },
                 ..SimOptions::raftscope()
             }
         );

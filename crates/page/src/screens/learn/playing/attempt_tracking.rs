@@ -12,7 +12,6 @@ use crate::state::run_store::RunStore;
 use crate::state::store::namespaced_storage::NamespacedStorage;
 use crate::widgets::notices::report_error;
 use std::rc::Rc;
-use std::sync::Arc;
 use wavetank_lessons::progress::{Solution, SubmittedSolution};
 use wavetank_timeline::Recording;
 
@@ -242,7 +241,7 @@ fn update(
                 SubmittedSolution {
                     step: open.progress.step,
                     goals: new,
-                    solution: Solution::Run { from, run: Arc::new(run) },
+                    solution: Solution::of_run(from, run),
                 },
             );
         }
