@@ -1,5 +1,5 @@
 // Lessons are solved from start to finish. Each picture has to be clear, and on a phone each task in view. The chosen lessons have
-// every kind of step and control among them, and `--long` takes all. crates/page/src/app/tests/course.rs solves each one natively.
+// every kind of step and control among them, and `--long` takes all. crates/page/src/shell/tests/course.rs solves each one natively.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -1,4 +1,4 @@
-// The map, challenges and practice. lesson.test.mjs has the screen of a lesson, and crates/page/src/app/tests the logic of both.
+// The map, challenges and practice. lesson.test.mjs has the screen of a lesson, and crates/page/src/shell/tests the logic of both.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";

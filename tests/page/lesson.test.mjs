@@ -1,4 +1,4 @@
-// A lesson on a screen of its own: its layout, its buttons and keys, and paper. crates/page/src/app/tests has its logic.
+// A lesson on a screen of its own: its layout, its buttons and keys, and paper. crates/page/src/shell/tests has its logic.
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-// Seeded walks of two tabs through the screens, on the browser's own history and storage. crates/page/src/app/random_navigation_tests.rs takes many more.
+// Seeded walks of two tabs through the screens, on the browser's own history and storage. crates/page/src/shell/random_navigation_tests.rs takes many more.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

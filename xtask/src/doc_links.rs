@@ -51,7 +51,7 @@ fn links_in(text: &str) -> impl Iterator<Item = (usize, String)> {
 }
 
 fn target_exists(from: &str, link: &str) -> bool {
-    // The manual is published one folder below the page. crates/page/src/app/tests/manual_links.rs opens these.
+    // The manual is published one folder below the page. crates/page/src/shell/tests/manual_links.rs opens these.
     if link.starts_with("../?") || link.starts_with("../#") {
         return Path::new(from).parent() == Some(Path::new("docs"));
     }

@@ -11,7 +11,7 @@ const LAYERS: [(&str, &str); 4] = [
     ("base", "collections i18n json spelling stored_as"),
     ("explain", "account layout sentences why_questions story"),
     ("interop", "import export"),
-    (PAGE, "browser labels state runs jobs widgets commands picture panels export screens app"),
+    (PAGE, "browser labels state runs jobs widgets commands picture panels export screens shell"),
 ];
 
 const PAGE: &str = "page";
@@ -152,7 +152,7 @@ mod tests {
             ("crates/page/src/state.rs", "use super::{browser::dom, widgets};", 1),
             ("crates/page/src/panels/event_feed.rs", "use crate::RunStore;", 1),
             ("crates/page/src/attic.rs", "use crate::state::RunStore;", 1),
-            ("crates/page/src/lib.rs", "pub use self::app::start::start; use crate::state;", 0),
+            ("crates/page/src/lib.rs", "pub use self::shell::start::start; use crate::state;", 0),
         ];
         for (path, source, expected) in cases {
             let breaches = breach_messages(path, source);

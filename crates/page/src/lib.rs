@@ -18,12 +18,11 @@
 //! | `panels` | panels and dialogs |
 //! | `export` | pictures and files to download |
 //! | `screens` | Explore, Learn, the game, Write your own, experiments, teaching and imports |
-//! | `app` | the root component, routing, the keyboard and startup |
+//! | `shell` | the root component, routing, the keyboard and startup |
 
 // The unit tests are native. Only `tests/browser` runs in WebAssembly.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
-mod app;
 mod browser;
 mod commands;
 mod export;
@@ -33,7 +32,8 @@ mod panels;
 mod picture;
 mod runs;
 mod screens;
+mod shell;
 mod state;
 mod widgets;
 
-pub use app::startup::{start_page, start_worker};
+pub use shell::startup::{start_page, start_worker};

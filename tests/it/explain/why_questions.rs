@@ -3,7 +3,7 @@
 //! `tests/data/questions/answers.txt` has the answers word by word, each below its state. They are recorded output, so they
 //! show a change and prove nothing. The other tests here check facts in the answers, and `tests/randomised/sentence_claims.rs` checks
 //! what sentences claim.
-//! `crates/page/src/app/tests/questions.rs` asks some of these questions on the page.
+//! `crates/page/src/shell/tests/questions.rs` asks some of these questions on the page.
 
 use crate::common;
 mod rare_states;

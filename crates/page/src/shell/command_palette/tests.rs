@@ -2,10 +2,10 @@
 
 use super::lesson_and_example_index::{PaletteSearchCorpus, parse_for_search};
 use super::source::{CommandPaletteResult, CommandPaletteTarget, find_results};
-use crate::app::random_navigation_tests::open_page;
 use crate::commands::CommandContext;
 use crate::screens::learn::course::summary::sections::{SummarySection, read_sections};
 use crate::screens::learn::state::course_index::CourseIndexEntry;
+use crate::shell::random_navigation_tests::open_page;
 use crate::state::run_store::{NoAutosave, RunStore};
 use std::fs;
 use std::rc::Rc;

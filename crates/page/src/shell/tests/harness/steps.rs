@@ -3,8 +3,8 @@
 use super::probes;
 use super::rendered::Rendered;
 use super::tab::Tab;
-use crate::app::keyboard;
 use crate::commands::{self, CommandContext};
+use crate::shell::keyboard;
 use crate::state::drawer::DrawerPlace;
 use crate::state::page_state::PageStateChange;
 use crate::state::run_store::SelectedItem;

@@ -3,9 +3,9 @@
 use super::harness::staging::{of_servers, open_step, paused_at, use_control, watch};
 use super::harness::steps::state;
 use super::harness::tab::Tab;
-use crate::app::router;
 use crate::screens::learn::playing::step_navigation;
 use crate::screens::learn::work::student_profiles;
+use crate::shell::router;
 use crate::state::setup::screen_route::ScreenRoute;
 use serde_json::{Value, json};
 use wavetank_lessons::stored_progress::StoredProgress;

@@ -4,13 +4,13 @@
 //! in for the effects that load things.
 
 use super::rendered::Rendered;
-use crate::app::app::{self, App, AppProps};
-use crate::app::storage_and_history::BrowserHistory;
-use crate::app::{router, startup};
 use crate::browser::host::{self, BROWSER, SITE, block_on};
 use crate::commands::{self, CommandContext};
 use crate::panels::{console, request_field};
 use crate::runs::{examples, new_run};
+use crate::shell::app::{self, App, AppProps};
+use crate::shell::storage_and_history::BrowserHistory;
+use crate::shell::{router, startup};
 use crate::state::page_handle::{AddressBar, BrowserServices, PageHandle};
 use crate::state::run_store::{NoAutosave, NoticeKind, RunStore};
 use crate::state::store::namespaced_storage::{MemoryStorage, NamespacedStorage};

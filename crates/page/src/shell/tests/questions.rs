@@ -7,13 +7,13 @@ use super::harness::steps::{
     act, digest, elected, message, paused_at, render_part, seek, select, server, state,
 };
 use super::harness::tab::Tab;
-use crate::app::command_palette::lesson_and_example_index::{PaletteSearchCorpus, fetch_corpus};
-use crate::app::command_palette::open_result;
-use crate::app::command_palette::source::{CommandPaletteResult, CommandPaletteTarget, find_results};
 use crate::browser::host::{BROWSER, block_on};
 use crate::commands::CommandContext;
 use crate::panels::details::DetailsPanel;
 use crate::panels::event_feed::source::EventFeedCache;
+use crate::shell::command_palette::lesson_and_example_index::{PaletteSearchCorpus, fetch_corpus};
+use crate::shell::command_palette::open_result;
+use crate::shell::command_palette::source::{CommandPaletteResult, CommandPaletteTarget, find_results};
 use crate::state::run_store::SelectedItem;
 use serde_json::{Value, json};
 use std::fs;

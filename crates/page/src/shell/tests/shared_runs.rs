@@ -2,10 +2,10 @@
 
 use super::harness::probes::{act, assert_contains, digest, follow_fragment, render_within, take_notices};
 use super::harness::tab::Tab;
-use crate::app::file_routing::{self, FileDestination, FileDropContext};
 use crate::browser::host::{SITE, block_on};
 use crate::panels::share::{ShareStartPoint, make_link, source};
 use crate::runs::saved_runs::run_list_operations::parse_runs;
+use crate::shell::file_routing::{self, FileDestination, FileDropContext};
 use crate::widgets::share_link_field::{ShareLinkField, ShareLinkStatus};
 use serde_json::json;
 use std::rc::Rc;

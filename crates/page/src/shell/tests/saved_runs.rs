@@ -2,14 +2,14 @@
 
 use super::harness::probes::{act, assert_contains, digest, render_within, take_notices};
 use super::harness::tab::Tab;
-use crate::app::startup;
-use crate::app::storage_and_history::BrowserHistory;
 use crate::browser::host::{self, BROWSER, SITE, block_on};
 use crate::commands::{self, CommandContext};
 use crate::panels::drawer::saved_runs::{SavedRunListContext, SavedRunsPanel, list_unshown, rows};
 use crate::runs::saved_runs::run_list_operations::{self as list, RunOwnerTab, SavedRunListEntry};
 use crate::runs::saved_runs::{self, BrowserAutosave, indexed_db};
 use crate::runs::{address_bar, new_run};
+use crate::shell::startup;
+use crate::shell::storage_and_history::BrowserHistory;
 use crate::state::page_handle::{BrowserServices, PageHandle};
 use crate::state::store::namespaced_storage::{MemoryStorage, NamespacedStorage};
 use serde_json::{Value, json};

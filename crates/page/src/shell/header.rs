@@ -1,6 +1,5 @@
 //! The page's header: the navigation and the course button.
 
-use crate::app::live_region::LiveRegion;
 use crate::browser::dom;
 use crate::browser::files;
 use crate::browser::hooks::clone;
@@ -9,6 +8,7 @@ use crate::panels::drawer::rules_panel::RulesOffButton;
 use crate::runs::{address_bar, new_run};
 use crate::screens::learn;
 use crate::screens::write_server::GuestServersBadge;
+use crate::shell::live_region::LiveRegion;
 use crate::state::hooks::{use_page, use_view};
 use crate::state::page_handle::PageHandle;
 use crate::state::page_state::{DialogKind, PageStateChange};

@@ -2,11 +2,11 @@
 
 use super::rendered::Rendered;
 use super::tab::Tab;
-use crate::app::app::{App, AppProps};
-use crate::app::router;
 use crate::browser::host;
 use crate::commands;
 use crate::runs::address_bar;
+use crate::shell::app::{App, AppProps};
+use crate::shell::router;
 use crate::state::page_handle::PageHandle;
 use crate::state::run_store::RunStore;
 use serde_json::Value;
