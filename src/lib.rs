@@ -70,7 +70,6 @@ pub mod explore {
 pub mod learn {
     #[doc(inline)]
     pub use {
-        wavetank_addresses::*,
         wavetank_examples::{self as examples, broken_rules, fault_presets, rule_pairs_report},
         wavetank_game as game,
         wavetank_lessons::{
@@ -78,6 +77,7 @@ pub mod learn {
             progress, released_lessons, stored_progress,
         },
         wavetank_scripts::*,
+        wavetank_urls::*,
     };
 }
 

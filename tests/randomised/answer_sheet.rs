@@ -6,7 +6,7 @@ use rand::{RngExt, SeedableRng};
 use std::collections::{BTreeSet, HashSet};
 use wavetank::check::entry_fate::{ElectableLogs, EntryFate};
 use wavetank::check::goal::{Goal, GoalMonitor, can_win};
-use wavetank::explore::sheet::AnswerSheet;
+use wavetank::explore::exam_questions::AnswerSheet;
 use wavetank::kv::Op;
 use wavetank::raft::{Index, RoleName, ServerId, ServerSet, Term, Timer};
 use wavetank::sim::notation::{self, ClusterStatePattern, ServerShorthand};

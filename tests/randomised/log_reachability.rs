@@ -6,7 +6,7 @@ use rand::rngs::Xoshiro256PlusPlus;
 use rand::{RngExt, SeedableRng};
 use std::collections::{BTreeSet, HashSet};
 use std::time::Instant;
-use wavetank::explore::sheet::AnswerSheet;
+use wavetank::explore::exam_questions::AnswerSheet;
 use wavetank::explore::{SearchStepGranularity, check_reachability, new_manual_run, replay_to_state};
 use wavetank::raft::{RoleName, Rules};
 use wavetank::sim::notation::{self, ClusterStatePattern, ServerPattern};

@@ -5,9 +5,9 @@ use js_sys::Function;
 use serde::Serialize;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
-use wavetank_addresses::page_address::check_experiment_address;
 use wavetank_interop::import;
 use wavetank_lessons::{LessonError, TEXT_MAX, describe_slow_check, parse};
+use wavetank_urls::page_address::check_experiment_address;
 
 /// The result of checking a lesson: its errors, and if it can be read, its metadata and the text to publish.
 #[derive(Default, Serialize)]

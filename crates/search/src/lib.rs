@@ -10,7 +10,7 @@
 //!
 //! [`search()`] explores a small model ([`ModelState`]) that uses the same [`wavetank_raft::Node`] as the simulator, without
 //! clocks and links. A step is a single message or a whole RPC ([`SearchStepGranularity`]). [`replay()`] repeats the result
-//! in the simulator, to equal states. [`sheet`] answers exam questions about a state, such as whether Raft can reach it.
+//! in the simulator, to equal states. [`exam_questions`] answers exam questions about a state, such as whether Raft can reach it.
 //!
 //! If a server may vote twice in a term, two leaders can be elected.
 //!
@@ -32,6 +32,7 @@ mod bound_kinds;
 mod breadth_first;
 mod compact_step;
 mod enabled_steps;
+pub mod exam_questions;
 mod goal_evaluation;
 mod intern_pool;
 mod interned_value_summaries;
@@ -41,7 +42,6 @@ mod permutations;
 mod replay;
 pub mod rule_pair_interactions;
 mod safety_history;
-pub mod sheet;
 mod state_space;
 mod step;
 mod symmetry;
@@ -52,13 +52,13 @@ pub use bound_kinds::{BoundSet, SearchBoundKind};
 pub use breadth_first::{
     SearchConfig, SearchProgress, SearchResult, SearchStopReason, first_violations, search, states, threads,
 };
+pub use exam_questions::reachability::{ReachabilityAnswer, check_reachability};
+pub use exam_questions::run_as_text::replay_as_text;
+pub use exam_questions::run_to_state::construct_run;
+pub use exam_questions::state_as_search_goal::{crashed, extent, goal_of, replay_to_state, search_for};
 pub use goal_evaluation::ModelStateView;
 pub use model::{ModelState, SearchBounds};
 pub use model_server::{ModelServer, UnsyncedDisk};
 pub use replay::{SearchStepReplayError, bring_to_rest, new_manual_run, replay};
 pub use safety_history::SafetyHistory;
-pub use sheet::reachability::{ReachabilityAnswer, check_reachability};
-pub use sheet::run_as_text::replay_as_text;
-pub use sheet::run_to_state::construct_run;
-pub use sheet::state_as_search_goal::{crashed, extent, goal_of, replay_to_state, search_for};
 pub use step::{RpcToSend, SearchStep, SearchStepGranularity};

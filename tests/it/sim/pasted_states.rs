@@ -3,7 +3,7 @@
 use rand::rngs::Xoshiro256PlusPlus;
 use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
-use wavetank::explore::sheet::AnswerSheet;
+use wavetank::explore::exam_questions::AnswerSheet;
 use wavetank::sim::notation::{self, ClusterStatePattern, LineSkipReason};
 
 /// Headings, footers and questions, one on each line. `{n}` stands for a digit.

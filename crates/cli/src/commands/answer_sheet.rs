@@ -7,7 +7,7 @@ use crate::terminal::print_report;
 use clap::Args;
 use serde::Serialize;
 use std::fmt::Write as _;
-use wavetank_search::sheet::AnswerSheet;
+use wavetank_search::exam_questions::AnswerSheet;
 use wavetank_sim::notation::ClusterStatePattern;
 
 #[derive(Args)]

@@ -4,8 +4,8 @@ use super::markers::{self, Markers};
 use super::source::Source;
 use super::targets::classify;
 use super::{OutlineItem, OutlineItemKind};
-use wavetank_addresses::page_address::decode;
 use wavetank_base::i18n::say;
+use wavetank_urls::page_address::decode;
 
 /// How the files end that outlines list most often.
 const FILE_ENDINGS: [&str; 3] = [".md", ".json", ".pdf"];

@@ -4,12 +4,12 @@ use super::COURSE_FOLDER;
 use crate::stage_range::StageRange;
 use serde::Serialize;
 use wasm_bindgen::prelude::wasm_bindgen;
-use wavetank_addresses::page_address::{PageAddress, check_experiment_address, decode};
-use wavetank_addresses::url_query;
 use wavetank_base::i18n::say;
 use wavetank_js::bridge::{JsResult, plain};
 use wavetank_lessons::markdown::{Block, LinkTarget, parse_blocks};
 use wavetank_scripts::what_if::{Transcript, editing};
+use wavetank_urls::page_address::{PageAddress, check_experiment_address, decode};
+use wavetank_urls::url_query;
 
 /// The lessons that the page generates. Those of the laboratory have a colon in their names.
 const GENERATED_LESSONS: [&str; 3] = ["quiz", "sort", "shared"];

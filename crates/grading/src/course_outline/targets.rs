@@ -2,8 +2,8 @@
 
 use super::OutlineItemKind;
 use crate::stage_range::StageRange;
-use wavetank_addresses::page_address::{PageAddress, decode};
 use wavetank_base::i18n::say;
+use wavetank_urls::page_address::{PageAddress, decode};
 
 /// Returns an item's target and kind. Only a link's address has percent escapes.
 pub fn classify(written: &str, is_link: bool) -> (String, OutlineItemKind) {

@@ -6,10 +6,10 @@ use crate::figure2::PARTS;
 use crate::lesson_error::LessonError;
 use pulldown_cmark::{Event, LinkType, Tag};
 use std::ops::Range;
-use wavetank_addresses::page_address::PageAddress;
 use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_base::spelling::nearest;
 use wavetank_raft::Rule;
+use wavetank_urls::page_address::PageAddress;
 
 /// The longest text between brackets that can be a reference, in bytes.
 const REFERENCE_MAX: usize = 60;

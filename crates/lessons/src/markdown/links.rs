@@ -1,7 +1,7 @@
 //! Where a link may lead.
 
 use percent_encoding::percent_decode_str;
-use wavetank_addresses::page_address::{PageAddress, encode};
+use wavetank_urls::page_address::{PageAddress, encode};
 
 const WEB_SCHEMES: [&str; 3] = ["https://", "http://", "mailto:"];
 

@@ -9,7 +9,7 @@ use wavetank_grading::{
 };
 use wavetank_lessons::edits::{DECISIONS_FILE, Decisions};
 use wavetank_lessons::{LessonCheck, check_lesson};
-use wavetank_search::sheet::AnswerSheet;
+use wavetank_search::exam_questions::AnswerSheet;
 use wavetank_sim::notation::ClusterStatePattern;
 use web_sys::File;
 

@@ -6,10 +6,10 @@ use crate::labels::truncate_with_ellipsis;
 use crate::state::run_store::{NoticeKind, RunStore};
 use crate::state::setup::screen_route::BARE_SCRIPT;
 use crate::state::setup::url_query;
-use wavetank_addresses::page_address::PageAddress;
 use wavetank_base::i18n::say;
 use wavetank_timeline::link::{LINK_MAX, NOTE, is_link};
 use wavetank_timeline::{RunDocument, Timeline};
+use wavetank_urls::page_address::PageAddress;
 
 /// The longest note that goes with a link, in characters: it has to fit a notice.
 pub const NOTE_MAX: usize = 140;

@@ -9,13 +9,13 @@ use crate::state::page_state::{PageDisplayMode, PageStateChange};
 use crate::state::run_store::{NoticeKind, Numbering};
 use crate::state::setup::screen_route::ScreenRoute;
 use crate::state::setup::url_query;
-use wavetank_addresses::page_address::PageAddress;
 use wavetank_base::i18n::{LocalizedText, all as list, say};
 use wavetank_examples::{ExampleSource, FIRST, FirstExample, RETOLD};
 use wavetank_explain::sentences::CaptionText;
 use wavetank_raft::{Index, Rule, Term};
 use wavetank_sim::Setup;
 use wavetank_timeline::{Caption, InitialPlayback, RunDocument};
+use wavetank_urls::page_address::PageAddress;
 
 /// About how long a long recording takes to play, in real seconds.
 const PLAY_SECONDS: f64 = 15.0;

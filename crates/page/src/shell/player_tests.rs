@@ -13,9 +13,9 @@ use crate::state::setup::screen_route::ScreenRoute;
 use crate::state::store::namespaced_storage::{MemoryStorage, NamespacedStorage};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use wavetank_addresses::page_address::PageAddress;
 use wavetank_sim::Setup;
 use wavetank_timeline::StartState;
+use wavetank_urls::page_address::PageAddress;
 
 struct History {
     entries: RefCell<Vec<String>>,

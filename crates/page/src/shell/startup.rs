@@ -17,10 +17,10 @@ use crate::state::setup::screen_route::ScreenRoute;
 use crate::state::setup::url_query::UrlQuery;
 use futures_util::future::{Either, select};
 use gloo_timers::future::TimeoutFuture;
-use wavetank_addresses::page_address::PageAddress;
 use wavetank_base::i18n;
 use wavetank_sim::Setup;
 use wavetank_timeline::StartState;
+use wavetank_urls::page_address::PageAddress;
 
 /// How long the start waits for the tab's stored run.
 const STORAGE_WAIT_MS: u32 = 5000;

@@ -7,7 +7,7 @@ use wavetank_check::entry_fate::EntryFate;
 use wavetank_explain::sentences::{end_sentence, format_command, op_of};
 use wavetank_explain::story::tell_dead_end;
 use wavetank_raft::{Entry, ReadMode, ServerId, ServerSet};
-use wavetank_search::sheet::{self, EntryOutlook};
+use wavetank_search::exam_questions::{self, EntryOutlook};
 use wavetank_sim::World;
 use wavetank_sim::kv::Op;
 use wavetank_sim::notation::ClusterStatePattern;
@@ -44,7 +44,7 @@ impl ScriptOutlook {
         let Ok(pattern) = ClusterStatePattern::parse_shorthand(&run.shorthand()) else {
             return unknown("logs");
         };
-        let (elections, mut entries) = sheet::look_ahead(&pattern);
+        let (elections, mut entries) = exam_questions::look_ahead(&pattern);
 
         entries.retain(|it| run.checker().committed_at(it.index).is_none_or(|(term, _)| term != it.term));
         let groups = entries.chunk_by(|one, next| {

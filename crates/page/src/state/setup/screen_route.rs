@@ -1,8 +1,8 @@
 //! The page's routes: converts between the open screen and its URL.
 
-use wavetank_addresses::page_address::{FIRST_EXPERIMENT, PageAddress, encode, experiment_address};
 use wavetank_grading::StageRange;
 use wavetank_guest::CourseStage;
+use wavetank_urls::page_address::{FIRST_EXPERIMENT, PageAddress, encode, experiment_address};
 
 /// The name of a lesson whose text is in the address: `?lesson=shared#l1.…`.
 pub const SHARED: &str = "shared";

@@ -2,8 +2,6 @@
 //! Times are in milliseconds, and probabilities in percent.
 
 use std::fmt::Write as _;
-use wavetank_addresses::page_address::PageAddress;
-use wavetank_addresses::url_query;
 use wavetank_base::i18n::say;
 use wavetank_grading::StageRange;
 use wavetank_raft::Rule;
@@ -11,9 +9,11 @@ use wavetank_sim::options::{rows, short};
 use wavetank_sim::sites::SiteLayout;
 use wavetank_sim::{Setup, SimOptions};
 use wavetank_timeline::StartState;
+use wavetank_urls::page_address::PageAddress;
+use wavetank_urls::url_query;
 
-pub use wavetank_addresses::page_address::{QueryParameterError, decode, encode};
-pub use wavetank_addresses::url_query::UrlQuery;
+pub use wavetank_urls::page_address::{QueryParameterError, decode, encode};
+pub use wavetank_urls::url_query::UrlQuery;
 
 /// Parses a URL query, with or without its `?`, and also checks the editor's stages. The seed defaults to 1.
 #[must_use]

@@ -20,12 +20,12 @@ use crate::widgets::button::page_button;
 use crate::widgets::localized_html::IntoHtml;
 use crate::widgets::notices::Notices;
 use std::rc::Rc;
-use wavetank_addresses::page_address::PageAddress;
 use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, say};
 use wavetank_experiments::preset_names;
 use wavetank_grading::COURSE_FOLDER;
 use wavetank_lessons::markdown;
 use wavetank_lessons::progress::CourseProgress;
+use wavetank_urls::page_address::PageAddress;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
 

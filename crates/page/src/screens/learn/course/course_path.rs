@@ -8,8 +8,8 @@ use crate::screens::learn::state::repeated_answers::QuestionResult;
 use crate::state::learner_code::LearnerCodeStore;
 use crate::state::page_handle::PageHandle;
 use crate::state::setup::screen_route::{EditorContent, ScreenRoute};
-use wavetank_addresses::page_address::encode;
 use wavetank_game::GameProgress;
+use wavetank_urls::page_address::encode;
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Destination {

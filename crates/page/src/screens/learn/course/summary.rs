@@ -17,9 +17,9 @@ use crate::widgets::button::{button, page_button};
 use crate::widgets::notices::Notices;
 use crate::widgets::retry::draw_retry;
 use sections::{SummarySection, fetch_sections};
-use wavetank_addresses::page_address::PageAddress;
 use wavetank_base::i18n::say;
 use wavetank_lessons::markdown::Block;
+use wavetank_urls::page_address::PageAddress;
 use yew::prelude::*;
 
 /// The picture that the page draws itself, in its theme and language.

@@ -8,10 +8,10 @@ use crate::screens::learn::text::prose::to_plain_text;
 use crate::state::page_handle::PageHandle;
 use crate::widgets::button::page_button;
 use crate::widgets::localized_html::IntoHtml;
-use wavetank_addresses::page_address::PageAddress;
 use wavetank_base::i18n::say;
 use wavetank_lessons::PredictionQuestion;
 use wavetank_lessons::markdown::InlineSpan;
+use wavetank_urls::page_address::PageAddress;
 use yew::prelude::*;
 
 pub fn draw_score(page: &PageHandle, open: &OpenLessonState) -> Html {

@@ -3,7 +3,7 @@
 use super::election_search::PlannedElection;
 use super::final_state_constraints::FinalStateConstraints;
 use super::log_tree::{LogBitSet, at_most, members, only};
-use crate::sheet::model_run_builder::ModelRunBuilder;
+use crate::exam_questions::model_run_builder::ModelRunBuilder;
 use crate::step::SearchStep;
 use wavetank_raft::{RoleName, ServerId, Term};
 use wavetank_sim::notation::{ClusterStatePattern, ServerPattern, ServerShorthand};
