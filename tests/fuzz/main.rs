@@ -267,7 +267,7 @@ fn no_recording_panics_and_what_is_none_says_where() {
                 let again = Recording::from_json(&recording.to_json());
                 prop_assert!(again.as_ref() == Ok(&recording), "{}", text);
                 // Replay only short recordings, to keep the many cases fast.
-                if recording.end.at_us <= 1_000_000 && recording.setup.options.heartbeat_us >= 1000 {
+                if recording.end.at_us <= 1_000_000 && recording.setup.options.raft.heartbeat_us >= 1000 {
                     let _ = Run::replay(&recording);
                 }
                 Ok(true)

@@ -109,12 +109,12 @@ fn a_guests_own_timer_is_stored_as_in_earlier_releases_and_read_back_as_its_own(
 fn a_caption_has_the_input_of_its_step_or_the_verdict_as_the_headline() {
     let failure = fault_run_failure();
     let (verdict, steps) = failure.run.as_ref().unwrap().branches[0].captions.split_last().unwrap();
-    let (headline, detail) = verdict.text.split_once('\n').unwrap();
+    let (headline, detail) = (verdict.headline.as_str(), verdict.detail.as_str());
     assert!(failure.verdict.sentence.starts_with(headline) && !headline.contains(". "), "{verdict:?}");
     assert!(detail.contains(&failure.verdict.cost), "{verdict:?}");
     assert!(!steps.is_empty());
     for step in steps {
-        let (headline, detail) = step.text.split_once('\n').unwrap();
+        let (headline, detail) = (step.headline.as_str(), step.detail.as_str());
         assert!(headline.contains("S1 gets") && detail.starts_with("It "), "{step:?}");
     }
 }
