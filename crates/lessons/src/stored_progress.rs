@@ -9,7 +9,6 @@ use crate::{ShownLesson, unversioned};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
-use std::collections::BTreeMap;
 use std::sync::Arc;
 use wavetank_base::i18n::{LocalizedText, say};
 use wavetank_base::spelling::parser_message;
@@ -33,7 +32,7 @@ pub struct StoredProgress {
     pub record: CourseProgress,
     student: Option<String>,
     /// The code of the learner's own server, by programming language.
-    servers: BTreeMap<String, String>,
+    servers: Map<String, Value>,
     /// A [`GameProgress`] as text, which a later version may have written.
     game: Option<String>,
     /// The other top-level fields, and any of the above that can't be read.
@@ -101,7 +100,7 @@ impl StoredProgress {
     /// The code of the learner's own Raft server in a programming language.
     #[must_use]
     pub fn server(&self, language: &str) -> Option<&str> {
-        self.servers.get(language).map(String::as_str)
+        self.servers.get(language)?.as_str()
     }
 
     /// Sets the code of the learner's server for a language.
@@ -111,7 +110,7 @@ impl StoredProgress {
 
     /// The progress in *Make it vanish*, if that is begun.
     pub fn game(&self) -> Result<Option<GameProgress>, LocalizedText> {
-        if self.unknown.contains_key(GAME) {
+        if self.game.is_none() && self.unknown.contains_key(GAME) {
             return Err(say!("game-unread"));
         }
         self.game.as_deref().map(GameProgress::parse).transpose()
@@ -194,7 +193,7 @@ impl StoredProgress {
     #[must_use]
     pub fn to_json(&self) -> String {
         let mut fields = self.unknown.clone();
-        let servers = (!self.servers.is_empty()).then(|| to_value(&self.servers));
+        let servers = (!self.servers.is_empty()).then(|| self.servers.clone().into());
         let own = [
             (STUDENT, self.student.clone().map(Value::from)),
             (GAME, self.game.clone().map(Value::from)),
@@ -421,6 +420,17 @@ mod tests {
             StoredProgress::parse(&saved.to_file()).unwrap().seal(&saved.to_file()),
             ProgressFileIntegrity::Whole
         );
+    }
+
+    #[test]
+    fn a_later_versions_game_and_code_hide_nothing_of_ours_and_are_kept() {
+        let later = r#"{"game":{"round":9},"servers":{"go":{"files":[]}},"lessons":[]}"#;
+        let mut saved = StoredProgress::parse(r#"{"game":"p1","lessons":[]}"#).unwrap();
+        saved.merge(StoredProgress::parse(later).unwrap());
+        saved.set_server("python", "pass");
+        assert!(saved.game().unwrap().is_some());
+        assert!(saved.to_json().contains(r#""servers":{"go":{"files":[]},"python":"pass"}"#));
+        assert!(StoredProgress::parse(later).unwrap().game().is_err());
     }
 
     #[test]
