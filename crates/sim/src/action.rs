@@ -492,6 +492,50 @@ impl Action {
         }
     }
 
+    /// Whether the action begins or ends a fault of a server, a disk or a link.
+    #[must_use]
+    pub fn is_fault_or_repair(&self) -> bool {
+        matches!(
+            self,
+            Action::Crash { .. }
+                | Action::Restart { .. }
+                | Action::Tear { .. }
+                | Action::Pause { .. }
+                | Action::Resume { .. }
+                | Action::SetClock { .. }
+                | Action::StallDisk { .. }
+                | Action::LinkPreset { .. }
+                | Action::Cut { .. }
+                | Action::Mend { .. }
+                | Action::Heal
+                | Action::Wipe { .. }
+                | Action::SetDisk { .. }
+        )
+    }
+
+    /// Returns the sections of the paper or the dissertation that are about this action.
+    #[must_use]
+    pub fn sections(&self) -> &'static [&'static str] {
+        match self {
+            Action::Crash { .. } => &["§5.5", "D3.8"],
+            Action::Restart { .. } | Action::Tear { .. } => &["D3.8"],
+            Action::Pause { .. } | Action::Resume { .. } => &["§5.5"],
+            Action::SetClock { .. } => &["D6.4.1"],
+            Action::StallDisk { .. } => &["D3.8", "D10.2.1"],
+            Action::LinkPreset { preset: LinkPreset::OneWay } => &["D6.2"],
+            Action::LinkPreset { preset: LinkPreset::ConstrainedElection } => &["§5.4.1"],
+            Action::LinkPreset { preset: LinkPreset::QuorumLoss | LinkPreset::Chained } => &["§5.2"],
+            Action::StepDown { .. } => &["§5.1"],
+            Action::Propose { .. } => &["§5.3"],
+            Action::Schedule { fault: ScheduledFaultKind::Transfer, every_us: 1.., .. }
+            | Action::Transfer { .. } => &["D3.10"],
+            Action::Boot { .. } => &["D4.2.1"],
+            Action::Snapshot { .. } => &["§7"],
+            Action::Mislead { .. } => &["Fig. 2"],
+            _ => &[],
+        }
+    }
+
     /// Whether Raft does not claim to tolerate this action (D3.8), so that no property is guaranteed
     /// afterwards.
     #[must_use]

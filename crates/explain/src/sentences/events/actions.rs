@@ -16,10 +16,7 @@ use wavetank_base::i18n::{LocalizedText, LocalizedTextArgument, all, say};
 use wavetank_raft::{ConfigChange, ReadMode, RoleName, Rule, ServerId, ServerSet, TimerRange};
 use wavetank_sim::kv::Op;
 use wavetank_sim::options::{EnumOption, rows};
-use wavetank_sim::{
-    Action, ActionRefusal, ClientId, Endpoint, Event, LinkPreset, ScheduledFaultKind, ServerSummary,
-    SimOptions, Workload,
-};
+use wavetank_sim::{Action, ActionRefusal, ClientId, Endpoint, Event, ServerSummary, SimOptions, Workload};
 
 /// Describes an action of a user or a schedule, or why it was refused.
 pub(crate) fn describe_action(
@@ -42,7 +39,7 @@ pub(crate) fn describe_action(
         return declined.into_iter().fold(draft, |draft, guard| draft.cite(guard.rule.section()));
     }
 
-    let (kind, sections) = category_and_sections(action);
+    let (kind, sections) = (find_category(action), action.sections());
     let done = begin_sentence(kind, sections, action_phrase(action, by));
     match action {
         Action::Crash { .. } | Action::Restart { .. } | Action::Tear { .. } => {
@@ -100,34 +97,12 @@ fn is_cut(event: &Event, from: ServerId, to: ServerId) -> Option<bool> {
     Some(event.cuts.as_ref()?.get(from.slot())?.contains(to))
 }
 
-/// Returns an action's category, and the sections of the paper or dissertation to cite.
-fn category_and_sections(action: &Action) -> (EventCategory, &'static [&'static str]) {
+fn find_category(action: &Action) -> EventCategory {
     match action {
-        Action::Crash { .. } => (EventCategory::Fault, &["§5.5", "D3.8"]),
-        Action::Restart { .. } | Action::Tear { .. } => (EventCategory::Fault, &["D3.8"]),
-        Action::Pause { .. } | Action::Resume { .. } => (EventCategory::Fault, &["§5.5"]),
-        Action::SetClock { .. } => (EventCategory::Fault, &["D6.4.1"]),
-        Action::StallDisk { .. } => (EventCategory::Fault, &["D3.8", "D10.2.1"]),
-        Action::LinkPreset { preset: LinkPreset::OneWay } => (EventCategory::Fault, &["D6.2"]),
-        Action::LinkPreset { preset: LinkPreset::ConstrainedElection } => (EventCategory::Fault, &["§5.4.1"]),
-        Action::LinkPreset { preset: LinkPreset::QuorumLoss | LinkPreset::Chained } => {
-            (EventCategory::Fault, &["§5.2"])
-        }
-        Action::Cut { .. }
-        | Action::Mend { .. }
-        | Action::Heal
-        | Action::Wipe { .. }
-        | Action::SetDisk { .. }
-        | Action::LinkPreset { .. } => (EventCategory::Fault, &[]),
-        Action::StepDown { .. } => (EventCategory::Election, &["§5.1"]),
-        Action::Workload(_) => (EventCategory::Client, &[]),
-        Action::Propose { .. } => (EventCategory::Client, &["§5.3"]),
-        Action::Schedule { fault: ScheduledFaultKind::Transfer, every_us: 1.., .. }
-        | Action::Transfer { .. } => (EventCategory::Action, &["D3.10"]),
-        Action::Boot { .. } => (EventCategory::Action, &["D4.2.1"]),
-        Action::Snapshot { .. } => (EventCategory::Action, &["§7"]),
-        Action::Mislead { .. } => (EventCategory::Action, &["Fig. 2"]),
-        _ => (EventCategory::Action, &[]),
+        _ if action.is_fault_or_repair() => EventCategory::Fault,
+        Action::StepDown { .. } => EventCategory::Election,
+        Action::Workload(_) | Action::Propose { .. } => EventCategory::Client,
+        _ => EventCategory::Action,
     }
 }
 
