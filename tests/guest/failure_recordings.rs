@@ -152,14 +152,23 @@ fn a_stored_run_has_its_guests_snapshots() {
     assert!(sentences.iter().any(installs), "{sentences:#?}");
 }
 
+fn stored_start(recording: &Recording) -> String {
+    serde_json::to_value(&recording.start).unwrap()["state"].as_str().unwrap().into()
+}
+
+/// Replays a recording whose stored start was replaced.
+fn replay_from(recording: &Recording, text: String) -> Option<Run> {
+    let start = serde_json::from_value(serde_json::json!({ "state": text })).ok()?;
+    Run::replay(&Recording { start, ..recording.clone() }).ok()
+}
+
 #[test]
 fn a_snapshot_of_entries_that_nobody_had_is_not_replayed() {
     let recording = read_run_with_snapshots().branches.remove(0).recording;
-    let StartState::State(text) = &recording.start else { panic!("answers are in the start") };
+    let text = stored_start(&recording);
     // The effect 5 is a snapshot, with its index and term.
     let (before, after) = text.split_once(" 5 2 1 ").unwrap();
-    let start = StartState::State(format!("{before} 5 1000 1 {after}"));
-    let run = Run::replay(&Recording { start, ..recording.clone() }).unwrap();
+    let run = replay_from(&recording, format!("{before} 5 1000 1 {after}")).unwrap();
     assert!(run.world().servers().iter().all(|server| server.node.log().last_index() < Index(1000)));
     assert!(run.world().servers().iter().any(|server| server.paused));
 }
@@ -170,16 +179,16 @@ fn damaged_answers_never_panic() {
     let (mut refused, mut opened) = (0, 0);
     let with_snapshots = read_run_with_snapshots().branches.remove(0).recording;
     for recording in [recording(&step_test_failure()), recording(&fault_run_failure()), with_snapshots] {
-        let StartState::State(text) = &recording.start else { panic!("answers are in the start") };
+        let text = stored_start(&recording);
         for _ in 0..if crate::is_long() { 5000 } else { 500 } {
             let mut words: Vec<&str> = text.split(' ').collect();
             for _ in 0..dice.random_range(1..4) {
                 let at = dice.random_range(0..words.len());
                 words[at] = ["0", "1", "2", "3", "4", "7", "9", "1099511627775"][dice.random_range(0..8)];
             }
-            match Run::replay(&Recording { start: StartState::State(words.join(" ")), ..recording.clone() }) {
-                Ok(run) => opened += event_sentences(&run).len().min(1),
-                Err(_) => refused += 1,
+            match replay_from(&recording, words.join(" ")) {
+                Some(run) => opened += event_sentences(&run).len().min(1),
+                None => refused += 1,
             }
         }
     }
