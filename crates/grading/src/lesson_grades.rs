@@ -1,6 +1,6 @@
 //! Grades a class in one lesson, with the result of each question and task.
 
-use super::archived_lessons::ArchivedVersion;
+use super::archived_lessons::{ArchivedVersion, read_archived};
 use super::lesson_path_normalisation::NormalisedLessonPath;
 use super::lesson_progress_lookup::LessonProgressMatcher;
 use super::mark_sheet::{DoneItem, MarkColumn, MarkSheet, MarkedFile, MarkedWork};
@@ -88,6 +88,9 @@ impl ClassGrades {
             return Err(say!("grade-students-copy").into());
         }
 
+        // An archived lesson's file is named with its version, and students' work with the lesson's name.
+        let stem = NormalisedLessonPath::of(file).stem;
+        let file = if read_archived(&stem).is_some() { unversioned(&stem) } else { file };
         let identity = LessonProgressMatcher::of(file, text, &lesson);
         let archive = ArchivedVersion::list(file, &lesson);
         let title = lesson.title.clone();
@@ -357,7 +360,6 @@ fn explain_outcome(step: usize, outcome: &TaskGradingOutcome) -> Option<Localize
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::archived_lessons::read_archived;
     use wavetank_lessons::progress::{CourseProgress, LessonProgress, RecordedAnswer};
 
     const TODAY: &str = include_str!("../../../static/lessons/en/figure-8.md");
@@ -386,7 +388,7 @@ mod tests {
 
     #[test]
     fn a_version_with_other_step_numbers_and_the_same_key_gets_the_same_row() {
-        let (old, today) = (class(read_archived(OLD).unwrap()), class(TODAY));
+        let (old, today) = (ClassGrades::new(OLD, read_archived(OLD).unwrap()).unwrap(), class(TODAY));
         let (then, now) = (old.assignment.questions.clone(), today.assignment.questions.clone());
         let name = today.assignment.lesson().progress_name("figure-8");
         assert_ne!(then, now);
