@@ -83,7 +83,7 @@ fn apply_as_command(run: &mut Run, action: &Action) -> Option<String> {
     apply_as_line(run, action, Vec::new())
 }
 
-/// Like [`apply_as_command`], with further lines to try before the action is spelled out as JSON.
+/// Applies an action, and returns a line that does the same. The `further` lines are tried before the action is spelled out as JSON.
 pub fn apply_as_line(run: &mut Run, action: &Action, further: Vec<String>) -> Option<String> {
     let is_same = |run: &Run, done: usize| {
         run.actions()[done..].iter().map(|stamped| &stamped.action).eq(std::iter::once(action))

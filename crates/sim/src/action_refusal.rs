@@ -104,7 +104,7 @@ pub enum ActionRefusal {
         /// The server's reason.
         why: RefusalReason,
     },
-    /// The run is restricted to Figure 2 of the paper, which has no such thing ([`SimOptions::paper`]).
+    /// The run is restricted to Figure 2 of the paper, which has no such thing ([`crate::SimOptions::paper`]).
     BeyondPaper,
     /// The world is already in the requested state.
     Already,
