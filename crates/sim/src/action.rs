@@ -362,7 +362,7 @@ impl Action {
         }
     }
 
-    /// Returns the action as a typed command, unless it is a setting or a client's request. The caller must verify it,
+    /// Returns the action as a typed command, for the kinds that have a simple one. The caller must verify it,
     /// since a link may carry several messages.
     #[must_use]
     pub fn command(&self) -> Option<String> {
@@ -492,7 +492,8 @@ impl Action {
         }
     }
 
-    /// Whether the action begins or ends a fault of a server, a disk or a link.
+    /// Whether the action begins or ends a fault of a server, a disk or a link. It leaves out a partition, whose
+    /// sentence chooses its category itself.
     #[must_use]
     pub fn is_fault_or_repair(&self) -> bool {
         matches!(
