@@ -336,7 +336,8 @@ export function watch(page, url, expected = [], signal = null) {
     if (isLeaving && request.resourceType() === "fetch" && request.failure()?.errorText === "net::ERR_ABORTED") return;
     const failed = `failed: ${request.url()} ${request.failure()?.errorText}`;
     // A worker or sandbox that is ended early takes with it what it was fetching; a page that is left does as well.
-    if (!/\/((page|jobs|trials|words|worker)[\w-]*\.\w+|write[\w-]*\/\S+) net::ERR_ABORTED/.test(failed)) note(failed);
+    // Only a sandbox has the origin `null`.
+    if (!/(\/(page|jobs|trials|words|worker)[\w-]*\.\w+|\/write[\w-]*\/\S+| blob:null\/\S+) net::ERR_ABORTED/.test(failed)) note(failed);
   });
   on("request", (request) => {
     const address = new URL(request.url());
