@@ -32,18 +32,20 @@ impl StepTemplate {
         }
     }
 
-    fn write(self) -> String {
+    fn write(self, has_presentation: bool) -> String {
+        // Format 1 has neither of these lines.
+        let (show, points) = if has_presentation { ("show: none\n", "points: 1\n") } else { ("", "") };
         let words = |part: &'static str| say!("draft-template", part);
         let intro = words(self.name());
         match self {
             StepTemplate::Text => format!("{intro}\n"),
             StepTemplate::Question => format!(
-                "show: none\nask: {intro}\n- [ ] 2\n- [x] 3\n- [ ] 4\nbecause: {}\npoints: 1\n",
+                "{show}ask: {intro}\n- [ ] 2\n- [x] 3\n- [ ] 4\nbecause: {}\n{points}",
                 words("majority")
             ),
             StepTemplate::Prediction => format!(
                 "{intro}\n\n```start\nS1:F2 112 / S2:F2 11 / S3:F2 1\nmanual\n```\nask: {}\n\
-                 - {} :: canWin(S2)\n- {} :: not canWin(S2)\nbecause: {}\npoints: 1\n",
+                 - {} :: canWin(S2)\n- {} :: not canWin(S2)\nbecause: {}\n{points}",
                 words("can-win"),
                 words("yes"),
                 words("no"),
@@ -51,7 +53,7 @@ impl StepTemplate {
             ),
             StepTemplate::Task => format!(
                 "{intro}\n\n```start\nservers 3\nmanual\n```\ntools: timeout, deliver\n\
-                 goal: {} :: role(S1) = leader\npoints: 1\n```solution\ntimeout S1\nexchange S1 S2\n```\n",
+                 goal: {} :: role(S1) = leader\n{points}```solution\ntimeout S1\nexchange S1 S2\n```\n",
                 say!("author-leader", server = "S1")
             ),
         }
@@ -61,7 +63,7 @@ impl StepTemplate {
 /// Returns the lesson that a new draft begins as.
 #[must_use]
 pub fn starter() -> String {
-    let steps = [StepTemplate::Prediction, StepTemplate::Task].map(StepTemplate::write);
+    let steps = [StepTemplate::Prediction, StepTemplate::Task].map(|step| step.write(true));
     format!(
         "# {}\nformat: 3\nminutes: 5\n\n{}",
         say!("draft-template", part = "title"),
@@ -80,11 +82,7 @@ pub fn insert_step(
 ) -> Result<EditedLesson, LocalizedText> {
     const SEPARATOR: &str = "\n---\n\n";
     let source = StepSource::of(text, position)?;
-    let mut step = template.write();
-    if !source.lesson().sets_up_screen {
-        // Format 1 has neither of these lines.
-        step = step.replace("show: none\n", "").replace("points: 1\n", "");
-    }
+    let step = template.write(source.lesson().sets_up_screen);
     let edited = source.replace(&[(source.end()..source.end(), format!("{SEPARATOR}{step}"))]);
     Ok(EditedLesson { line: edited.line + SEPARATOR.lines().count(), ..edited })
 }
