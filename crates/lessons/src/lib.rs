@@ -68,6 +68,7 @@ pub use goals::grading_conditions::{LessonTask, RunDisqualificationReason};
 pub use goals::solution_search::all_of;
 pub use lookahead::Lookahead;
 pub use majorities_block::MajoritiesBlock;
+pub use markdown_line_parser::normalise_line_ends;
 pub use parser::{TEXT_MAX, parse};
 pub use run_to_script::apply_as_line;
 pub use run_to_script::{commands, opening};

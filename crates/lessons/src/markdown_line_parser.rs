@@ -29,9 +29,15 @@ pub(super) const DIRECTIVES_2: [&str; 12] = [
 pub(super) const ENDING: &str = "ending";
 pub(super) const NEXT: &str = "next";
 
+/// Returns the text with `\n` for line ends, and without a byte-order mark.
+#[must_use]
+pub fn normalise_line_ends(text: &str) -> String {
+    text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n")
+}
+
 /// The text with `\n` for line ends and plain spaces, and without comments. Every line keeps its number.
 pub(super) fn normalised(text: &str) -> String {
-    let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+    let text = normalise_line_ends(text);
     let (mut kept, mut rest) = (String::new(), text.as_str());
     while let Some((before, (comment, after))) =
         rest.split_once("<!--").and_then(|(before, rest)| Some((before, rest.split_once("-->")?)))

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use wavetank_base::collections::by_key;
 use wavetank_base::i18n::say;
 use wavetank_lessons::custom_lesson_ids::{with_id, without_id};
+use wavetank_lessons::normalise_line_ends;
 
 /// The start of a draft's key in the storage. Its ID follows.
 pub const DRAFT: &str = "draft.";
@@ -84,7 +85,8 @@ impl DraftStore {
 
     /// Returns the ID of a draft with this text, which is a new one unless there is such a draft already.
     pub fn add(&mut self, text: &str) -> String {
-        let text = normalise(text);
+        // The editor's field has no other line ends, and would count the change as an edit.
+        let text = normalise_line_ends(text);
         let known =
             self.list().into_iter().find(|draft| draft.text == text || draft.published_text() == text);
         known.map_or_else(|| self.create(text), |draft| draft.id)
@@ -102,11 +104,6 @@ impl DraftStore {
     }
 }
 
-/// The editor's field has no other line ends, and would count the change as an edit.
-fn normalise(text: &str) -> String {
-    text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n")
-}
-
 /// Opens a file's text in the editor.
 pub fn edit_file(page: &PageHandle, text: &str) {
     let id = page.store::<DraftStore>().update(|drafts| drafts.add(text));
@@ -115,6 +112,7 @@ pub fn edit_file(page: &PageHandle, text: &str) {
 
 /// Opens a copy of a lesson in the editor. It is another lesson, so students' work on the two stays apart.
 pub fn edit_copy(page: &PageHandle, text: &str) {
-    let id = page.store::<DraftStore>().update(|drafts| drafts.create(without_id(&normalise(text))));
+    let id =
+        page.store::<DraftStore>().update(|drafts| drafts.create(without_id(&normalise_line_ends(text))));
     page.show(ScreenRoute::Draft(Some(id)));
 }
