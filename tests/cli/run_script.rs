@@ -52,6 +52,13 @@ fn a_run_says_if_it_ends_without_a_majority() {
     }
 }
 
+#[test]
+fn both_leaders_of_one_term_are_listed() {
+    let script = "servers 3\nrule oneVotePerTerm off\nelect S1 by S2\nelect S3 by S2\nelect S2 by S1";
+    let told = expect_exit(&["run", &write("script-rivals", script)], 1);
+    assert!(told.contains("Leaders: S1 in term 1, S3 in term 1 and S2 in term 2."), "{told}");
+}
+
 fn result_of(file: &str) -> Value {
     serde_json::from_str(&wavetank(&["run", file, "--json"]).out).unwrap()
 }

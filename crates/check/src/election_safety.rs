@@ -13,6 +13,8 @@ use wavetank_sim::EventId;
 pub(super) struct ElectionSafetyChecker {
     /// Sorted by term.
     leaders: SegmentedVec<FirstLeaderOfTerm>,
+    /// The further leaders of those terms, each of which violates the property.
+    rivals: Vec<(Term, ServerId)>,
 }
 
 /// The first leader of a term, and the event in which it became leader.
@@ -41,6 +43,9 @@ impl ElectionSafetyChecker {
             );
             return None;
         };
+        if first != id && !self.rivals.contains(&(term, id)) {
+            self.rivals.push((term, id));
+        }
         (first != id).then(|| two_leaders_finding(look, first, event, elected))
     }
 
@@ -56,6 +61,10 @@ impl ElectionSafetyChecker {
 
     pub(super) fn leaders(&self) -> impl Iterator<Item = (Term, ServerId)> {
         self.leaders.iter().map(|led| (led.term, led.leader))
+    }
+
+    pub(super) fn rivals(&self) -> &[(Term, ServerId)] {
+        &self.rivals
     }
 }
 

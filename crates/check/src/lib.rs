@@ -216,6 +216,12 @@ impl PropertyChecker {
         self.election_safety.leaders()
     }
 
+    /// The servers that became the leader for a term that already had one, in that order.
+    #[must_use]
+    pub fn rival_leaders(&self) -> &[(Term, ServerId)] {
+        self.election_safety.rivals()
+    }
+
     /// Returns the first leader of `term`, if it had one.
     #[must_use]
     pub fn leader_of(&self, term: Term) -> Option<ServerId> {

@@ -1,6 +1,7 @@
 //! Sums up a run: its setup, its leaders and its commits.
 
 use std::fmt::Write as _;
+use wavetank_base::collections::by_key;
 use wavetank_base::i18n::{LocalizedTextArgument, all};
 use wavetank_check::{PropertyChecker, Violation};
 use wavetank_explain::sentences::{end_sentence, find_lost_majority};
@@ -9,8 +10,8 @@ use wavetank_sim::notation::{self, ClusterStatePattern, UnreachableReason};
 use wavetank_sim::{Action, World};
 use wavetank_timeline::{Recording, StartState};
 
-/// How many terms are listed with their leaders.
-const TERMS_MAX: usize = 12;
+/// How many leaders are listed.
+const LEADERS_MAX: usize = 12;
 
 /// Formats the totals of a recording that has ended in this world.
 #[must_use]
@@ -40,9 +41,9 @@ pub fn format_totals(recording: &Recording, world: &World, checker: &PropertyChe
         LocalizedTextArgument::Time(world.now_us())
     );
 
-    let leaders: Vec<String> =
-        checker.leaders().map(|(term, leader)| format!("{leader} in term {term}")).collect();
-    let more = leaders.len().saturating_sub(TERMS_MAX);
+    let elected = by_key(checker.leaders().chain(checker.rival_leaders().iter().copied()), |(term, _)| *term);
+    let leaders = Vec::from_iter(elected.iter().map(|(term, leader)| format!("{leader} in term {term}")));
+    let more = leaders.len().saturating_sub(LEADERS_MAX);
     let _ = match leaders.len() {
         0 => writeln!(text, "No leader was elected."),
         _ if more > 0 => {
@@ -51,7 +52,7 @@ pub fn format_totals(recording: &Recording, world: &World, checker: &PropertyChe
         }
         _ => writeln!(text, "Leaders: {}.", all(leaders)),
     };
-    if let Some((_, last)) = checker.leaders().last()
+    if let Some(&(_, last)) = elected.last()
         && world.server(last).is_some_and(|server| !server.up)
     {
         let _ = writeln!(text, "{last} is down at the end.");
