@@ -4,7 +4,8 @@ use super::{file, folder, wavetank};
 use std::fs;
 use wavetank::learn::custom_lesson_ids::{name_of, version_of};
 use wavetank::learn::lesson::parse;
-use wavetank::learn::progress::{CourseProgress, LessonProgress};
+use wavetank::learn::progress::{CourseProgress, LessonProgress, RecordedAnswer};
+use wavetank::learn::stored_progress::StoredProgress;
 
 #[test]
 fn a_folder_is_graded_and_what_cannot_be_is_named() {
@@ -92,4 +93,43 @@ fn the_csv_of_a_lesson_has_the_points() {
         csv.lines().map(|line| line.rsplit(',').next().unwrap()).eq(["points", &points.to_string()]),
         "{csv}"
     );
+}
+
+#[test]
+fn a_student_who_hands_in_twice_counts_once_in_the_mean_and_the_statistics() {
+    let question = "ask: Which?\n- [ ] This\n- [x] That\n";
+    let text = format!("# Quiz\nformat: 3\nminutes: 1\n\n{question}\n---\n\nAgain.\n\n{question}");
+    let grade = |files: [(&str, &str, &[usize]); 2]| {
+        let folder = folder("grade-twice");
+        fs::create_dir(folder.join("class")).unwrap();
+        fs::write(folder.join("quiz.md"), &text).unwrap();
+        for (file, student, answers) in files.into_iter().chain([("bob", "Bob", &[0, 0][..])]) {
+            let answers =
+                answers.iter().map(|&chosen| RecordedAnswer { chosen, right: 1 }).enumerate().collect();
+            let lessons =
+                vec![LessonProgress { lesson: name_of(&text), answers, ..LessonProgress::default() }];
+            let record = CourseProgress { lessons, ..CourseProgress::default() };
+            let mut saved = StoredProgress::parse(&record.to_file()).unwrap();
+            saved.set_student(student);
+            fs::write(folder.join(format!("class/{file}.json")), saved.to_file()).unwrap();
+        }
+        let [class, quiz] = ["class", "quiz.md"].map(|it| folder.join(it).display().to_string());
+        let output = wavetank(&["grade", &class, "--assignment", &quiz]);
+        output.out + &output.err
+    };
+
+    let (first, second, other) = ("ada_11_901_a", "ada_11_902_a", "ada_12_903_a");
+    for (files, mean, step, remark) in [
+        ([("a1", "Ada", &[1][..]), ("a2", "ada", &[1, 1])], "1.0", "1 of 2", Some("count only a2,")),
+        ([("a1", "Ada", &[1, 0]), ("a2", "Ada", &[1, 1])], "1.0", "2 of 3", Some("a1 and a2 have different")),
+        ([("a1", "", &[1, 1]), ("a2", "", &[1, 1])], "1.3", "2 of 3", None),
+        ([(first, "", &[1]), (second, "", &[1, 1])], "1.0", "1 of 2", None),
+        ([(first, "Ada", &[1, 0]), (second, "Ada", &[1, 1])], "0.0", "0 of 1", None),
+        ([(first, "Ada", &[1, 1]), (other, "Ada", &[1, 1])], "1.3", "2 of 3", None),
+    ] {
+        let told = grade(files);
+        assert!(told.contains(&format!("Graded: 3 of 3. Mean points: {mean}.")), "{told}");
+        assert!(told.contains(&format!("step 1: {step} right")), "{told}");
+        assert!(remark.map_or(!told.contains("same name"), |remark| told.contains(remark)), "{told}");
+    }
 }

@@ -85,7 +85,7 @@ fn explain_conflict(student: &StudentMarks, column: usize, title: &str) -> Optio
 
     let files = attempts
         .iter()
-        .filter_map(|(file, work)| Some(say!("grade-attempt", file = *file, points = work.points?)));
+        .filter_map(|(file, work)| Some(say!("grade-attempt", file = &*file.name, points = work.points?)));
     let has_mark = student.marks[column] != StudentMark::Conflicting;
     Some(say!(
         "grade-marks-differ",

@@ -110,10 +110,11 @@ impl ClassGrades {
     /// How many files were graded, how many were not, and the mean of the points.
     #[must_use]
     pub fn summary(&self) -> LocalizedText {
-        let points: Vec<u32> = self.rows.iter().filter_map(|row| self.total(row)).collect();
-        let (graded, sum) = (points.len(), points.iter().map(|it| f64::from(*it)).sum::<f64>());
-        let mean = format!("{:.1}", sum / graded.max(1) as f64);
-        say!("grade-summary", graded, files = self.rows.len(), mean, system = self.system_files)
+        let graded = self.rows.iter().filter_map(|row| self.total(row)).count();
+        let points: Vec<f64> = self.counted_rows().filter_map(|row| self.total(row)).map(f64::from).collect();
+        let counted = points.len();
+        let mean = format!("{:.1}", points.iter().sum::<f64>() / counted.max(1) as f64);
+        say!("grade-summary", graded, counted, files = self.rows.len(), mean, system = self.system_files)
     }
 
     /// A sentence for each question that was answered.

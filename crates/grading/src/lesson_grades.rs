@@ -3,7 +3,7 @@
 use super::archived_lessons::{ArchivedVersion, read_archived};
 use super::lesson_path_normalisation::NormalisedLessonPath;
 use super::lesson_progress_lookup::LessonProgressMatcher;
-use super::mark_sheet::{DoneItem, MarkColumn, MarkSheet, MarkedFile, MarkedWork};
+use super::mark_sheet::{DoneItem, MarkColumn, MarkSheet, MarkedFile, MarkedWork, StudentMarks};
 use super::submission_paths::SubmittedFile;
 use super::submission_walker::{FileReadResult, walk_class};
 use super::submitter::Submitter;
@@ -136,7 +136,7 @@ impl ClassGrades {
         self.identity.add_translation(text);
     }
 
-    /// Returns warnings about flaws and settled edits of the lesson, the names of the files, and files that disagree.
+    /// Returns warnings about flaws and settled edits of the lesson, the names of the files, and repeated hand-ins.
     #[must_use]
     pub fn warnings(&self) -> Vec<String> {
         let marks = self.marks();
@@ -146,6 +146,7 @@ impl ClassGrades {
             .map(ToString::to_string)
             .chain(marks.describe_settled_edits())
             .chain(conflicts)
+            .chain(marks.namesakes().iter().map(|it| explain_namesakes(it).into()))
             .collect()
     }
 
@@ -211,6 +212,7 @@ impl ClassGrades {
         for row in &self.rows {
             sheet.files.push(MarkedFile {
                 name: row.file.clone(),
+                student: row.student.clone(),
                 submitter: row.submitter.clone(),
                 works: vec![self.mark(row)],
                 ..MarkedFile::default()
@@ -363,8 +365,26 @@ impl ClassGrades {
     /// Returns statistics for each question.
     #[must_use]
     pub fn question_statistics(&self) -> Vec<QuizQuestionStatistics> {
-        self.assignment.items(&Vec::from_iter(self.rows.iter().filter_map(|row| row.itemised().cloned())))
+        self.assignment.items(&Vec::from_iter(self.counted_rows().filter_map(|row| row.itemised().cloned())))
     }
+
+    /// Returns the rows that count in the mean and the statistics.
+    pub(super) fn counted_rows(&self) -> impl Iterator<Item = &GradedFile> {
+        let counts = self.marks().find_counted_files(0);
+        self.rows.iter().zip(counts).filter_map(|(row, counts)| counts.then_some(row))
+    }
+}
+
+/// Says which of the files with one typed name count.
+fn explain_namesakes(group: &StudentMarks) -> LocalizedText {
+    let counted = group.fullest_attempts(0);
+    say!(
+        "grade-same-name",
+        files = all(group.files.iter().map(|file| file.name.as_str())),
+        name = group.files[0].student.as_str(),
+        count = counted.len(),
+        counted = all(counted.iter().map(|(file, _)| file.name.as_str()))
+    )
 }
 
 /// Whether a text, or its beginning, looks like a learner's progress.

@@ -173,14 +173,14 @@ impl<'a> StudentMarks<'a> {
         self.files.iter().flat_map(|file| &file.works)
     }
 
-    /// Lists the graded attempts at a lesson that no other one includes, each with its file's name.
-    pub fn fullest_attempts(&self, column: usize) -> Vec<(&'a str, &'a MarkedWork)> {
-        let mut fullest: Vec<(&str, &MarkedWork)> = Vec::new();
-        for file in &self.files {
+    /// Lists the graded attempts at a lesson that no other one includes, each with its file.
+    pub fn fullest_attempts(&self, column: usize) -> Vec<(&'a MarkedFile, &'a MarkedWork)> {
+        let mut fullest: Vec<(&MarkedFile, &MarkedWork)> = Vec::new();
+        for &file in &self.files {
             for work in file.works.iter().filter(|work| work.column == column && work.points.is_some()) {
                 if !fullest.iter().any(|(_, other)| other.includes(work)) {
                     fullest.retain(|(_, other)| !work.includes(other));
-                    fullest.push((&file.name, work));
+                    fullest.push((file, work));
                 }
             }
         }
@@ -237,11 +237,46 @@ impl MarkSheet {
     /// Groups the files by the student whom their platform names. Any other file stands alone, since two
     /// students can type the same name.
     pub(super) fn students(&self) -> Vec<StudentMarks<'_>> {
+        self.group_files(|file| file.submitter.student().map(|it| (it.platform, &it.id)))
+    }
+
+    /// Lists the names that were typed in several files without a platform's ID, as if each were one student.
+    pub(super) fn namesakes(&self) -> Vec<StudentMarks<'_>> {
+        let mut groups = self.group_files(|file| {
+            let has_work = file.works.iter().any(|work| work.points.is_some());
+            let has_only_name = file.submitter.student().is_none() && !file.student.is_empty();
+            (has_work && has_only_name).then(|| file.student.to_lowercase())
+        });
+        groups.retain(|group| group.files.len() > 1);
+        groups
+    }
+
+    /// Returns for each file whether it counts in a lesson's statistics, so that nobody counts twice. Files with one
+    /// typed name all count if they contradict each other, since they may be two students'.
+    pub(super) fn find_counted_files(&self, column: usize) -> Vec<bool> {
+        let mut counts = vec![true; self.files.len()];
+        let identified = self.students().into_iter().filter(|student| student.files.len() > 1);
+        for student in identified.chain(self.namesakes()) {
+            let mut counted = student.fullest_attempts(column);
+            if student.on_platform().is_some() {
+                counted.truncate(usize::from(student.marks[column] != StudentMark::Conflicting));
+            }
+            for file in student.files {
+                if let Some(at) = self.files.element_offset(file) {
+                    counts[at] = counted.iter().any(|(it, _)| std::ptr::eq(*it, file));
+                }
+            }
+        }
+        counts
+    }
+
+    /// A file without a key stands alone.
+    fn group_files<'a, K: Ord>(&'a self, key: impl Fn(&'a MarkedFile) -> Option<K>) -> Vec<StudentMarks<'a>> {
         let mut students: Vec<StudentMarks> = Vec::new();
         let mut places = BTreeMap::new();
         for file in &self.files {
-            let place = match file.submitter.student() {
-                Some(student) => *places.entry((student.platform, &student.id)).or_insert(students.len()),
+            let place = match key(file) {
+                Some(key) => *places.entry(key).or_insert(students.len()),
                 None => students.len(),
             };
             if place == students.len() {

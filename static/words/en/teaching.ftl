@@ -211,6 +211,10 @@ grade-marks-differ = { $title }: { $files } differ in { $count ->
     [yes] , which does not change the mark
    *[no] ; keep only the file that counts
 }
+grade-same-name = { $files } were handed in under the same name, “{ $name }”. { $count ->
+    [one] The mean and the statistics count only { $counted }, which has all of that work.
+   *[other] { $counted } have different work, so each counts in the mean and the statistics. If they are from one student, grade again with only the file that should count.
+}
 grade-attempt = { $file } ({ $points ->
     [one] 1 point
    *[other] { $points } points
@@ -331,7 +335,7 @@ grade-column = { $column ->
     [task] Step { $step }: task (of { $most })
    *[answer] Step { $step }: answer (key: { $most })
 }
-grade-summary = Graded: { $graded } of { $files }.{ $graded ->
+grade-summary = Graded: { $graded } of { $files }.{ $counted ->
     [0] {""}
    *[other] {" "}Mean points: { $mean }.
 }{ $system ->

@@ -198,6 +198,10 @@ grade-marks-differ = { $title }：{ $files } 有 { $count } 步不同（第 { $s
     [yes] ，但不影响分数
    *[no] ；请只保留应计分的文件
 }
+grade-same-name = { $files } 是用同一个名字“{ $name }”提交的。{ $count ->
+    [1] { $counted } 包含其中的全部作答，因此平均分和统计只计入这个文件。
+   *[other] { $counted } 的作答不同，因此都计入平均分和统计。如果它们来自同一名学生，请只保留应计分的文件并重新评分。
+}
 grade-attempt = { $file }（{ $points } 分）
 grade-flawed-lesson = { $flaw }修正本课的这个错误之前，分数可能不对。
 grade-whole-course = 已对整门课程评分，因此分数可能与之前下载的不同。若只评这次下载对应的作业，请加上 --only 和它的文件名或标题。
@@ -311,7 +315,7 @@ grade-column = { $column ->
     [task] 第 { $step } 步：任务（满分 { $most }）
    *[answer] 第 { $step } 步：作答（答案：{ $most }）
 }
-grade-summary = 已评分：{ $files } 个中的 { $graded } 个。{ $graded ->
+grade-summary = 已评分：{ $files } 个中的 { $graded } 个。{ $counted ->
     [0] {""}
    *[other] 平均分：{ $mean }。
 }{ $system ->
