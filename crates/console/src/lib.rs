@@ -50,6 +50,7 @@ pub use help::{COMMAND_EXAMPLES, is_tool_word};
 pub use help::{COMMANDS, CommandHelp};
 pub use manual_commands::InFlightMessageAction;
 pub use membership::MembershipChange;
+pub use option_commands::RunOptionValue;
 pub use option_commands::changed as changed_options;
 pub use option_commands::format_time;
 pub use output::ConsoleOutput;

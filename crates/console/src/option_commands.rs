@@ -75,6 +75,12 @@ impl RunOptionValue {
         Ok(setting)
     }
 
+    /// The option's name, as [`rows`] has it.
+    #[must_use]
+    pub fn name(&self) -> &'static str {
+        self.row.name
+    }
+
     /// Writes the value into `options`.
     pub fn apply(&self, options: &mut SimOptions) -> Result<(), LocalizedText> {
         let (row, text) = (self.row, self.value.trim());

@@ -6,11 +6,12 @@
 mod player;
 mod staged;
 
-use player::Player;
+use player::{Player, configures};
 pub use player::{Scenario, ToldRound};
 pub(crate) use staged::find_sent_entries;
+use std::collections::BTreeMap;
 use wavetank_base::i18n::{LocalizedText, say};
-use wavetank_console::{Command, CommandHelp, Place};
+use wavetank_console::{Command, CommandHelp, Place, RunOptionValue};
 use wavetank_lessons::LessonError;
 use wavetank_sim::{Setup, notation};
 use wavetank_timeline::{Run, StartState};
@@ -104,9 +105,19 @@ pub(crate) fn is_staged(lines: &[Line]) -> bool {
 fn play_lines(lines: &[Line], setup: &Setup, is_staged: bool) -> Result<Scenario, LessonError> {
     let (head, body) = lines.split_at(lines.iter().take_while(|line| describes_cluster(line)).count());
     let begins_running = body.first().is_some_and(|it| it.command == Ok(Command::Manual(false)));
+
+    // The first timers start with the run, so an action would come too late for them.
+    let first_timeouts = find_first_timeouts(lines);
+    let mut setup = setup.clone();
+    for (&line, setting) in &first_timeouts {
+        let applied = setting.apply(&mut setup.options).and_then(|()| setup.options.check());
+        applied.map_err(|what| LessonError { line, what })?;
+    }
     let mut player = Player::new(start(head, setup)?, is_staged, begins_running);
 
-    for Line { number, text, command } in &body[usize::from(begins_running)..] {
+    let moves =
+        body[usize::from(begins_running)..].iter().filter(|it| !first_timeouts.contains_key(&it.number));
+    for Line { number, text, command } in moves {
         let played = command.clone().and_then(|command| player.play(*number, text, command));
         played.map_err(|what| player.blame(*number, what))?;
         if player.has_stopped() {
@@ -124,9 +135,21 @@ pub(crate) fn stops_time(line: &Line) -> bool {
     matches!(&line.command, Ok(Command::Round(round)) if round.stops_time())
 }
 
+/// Returns the lines that set the election timeout before anything has happened, by their numbers.
+pub(crate) fn find_first_timeouts<'a>(lines: &'a [Line]) -> BTreeMap<usize, &'a RunOptionValue> {
+    let mut body = lines.iter().skip_while(|line| describes_cluster(line)).peekable();
+    // Further down, `rounds` has a pause before it.
+    body.next_if(|line| line.command == Ok(Command::BeginRounds));
+    let settings = body.take_while(|line| line.command.as_ref().is_ok_and(configures));
+    let timeouts = settings.filter_map(|line| match &line.command {
+        Ok(Command::Option(setting)) if setting.name() == "election" => Some((line.number, setting)),
+        _ => None,
+    });
+    timeouts.collect()
+}
+
 /// Starts the run that the first lines describe.
-fn start(head: &[Line], setup: &Setup) -> Result<Run, LessonError> {
-    let mut setup = setup.clone();
+fn start(head: &[Line], mut setup: Setup) -> Result<Run, LessonError> {
     let mut start = StartState::Empty;
     let mut size = None;
     for Line { number, text, command } in head {

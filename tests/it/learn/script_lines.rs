@@ -6,7 +6,7 @@ use wavetank::learn::lesson::{self, check_lesson, judge};
 use wavetank::learn::scenario::{Scenario, play};
 use wavetank::learn::what_if::Transcript;
 use wavetank::sim::{Action, Setup};
-use wavetank::timeline::Run;
+use wavetank::timeline::{Recording, Run};
 
 /// S1 leads, and its heartbeats are on their way.
 const START: &str = "manual\ntimeout S1\nexchange S1 S2\nexchange S1 S3";
@@ -352,4 +352,29 @@ fn the_totals_name_a_rule_that_a_line_turns_off() {
     let run = played("manual\nrule oneVotePerTerm off\nrule oneVotePerTerm on").run;
     let totals = wavetank::learn::run_report::format_totals(&run.recording(), run.world(), run.checker());
     assert!(totals.contains("Rules off: oneVotePerTerm."), "{totals}");
+}
+
+#[test]
+fn an_election_timeout_in_a_scripts_setup_holds_for_the_first_timers() {
+    let elected_ms = |top: &str| played(&format!("{top}\nuntil leaders = 1")).run.world().now_us() / 1000;
+    for top in [
+        "option election 1-2s",
+        "option election 5-6s\nset election 1-2s",
+        "state S1:F1 / S2:F1 / S3:F1\nrule oneVotePerTerm off\nsites 3\noption election 1-2s",
+        "rounds\noption election 1-2s\nmanual off",
+    ] {
+        assert!((1000..5000).contains(&elected_ms(top)), "{top}");
+    }
+    assert!(elected_ms("wait 0ms\noption election 1-2s") < 1000);
+    assert_eq!(play("\noption election 2-1s\nx = 1", &Setup::new(5, 1)).err().unwrap().line, 2);
+}
+
+#[test]
+fn a_stored_script_that_set_its_election_timeout_too_late_still_opens_with_its_run() {
+    let stored: Vec<(String, Recording)> =
+        serde_json::from_str(include_str!("../../data/late_election_timeouts.json")).unwrap();
+    for (script, recording) in stored {
+        let opened = Transcript::of_recording(&script, &recording).expect(&script);
+        assert_eq!(opened.text(), script.replacen("option election", "wait 0ms\noption election", 1));
+    }
 }

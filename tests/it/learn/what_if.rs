@@ -209,6 +209,10 @@ fn no_edit_starts_or_stops_the_clock_unasked() {
         (editing::insert("x = 1\n", 1, "wait 1s"), "x = 1; wait; wait 1s"),
         (editing::insert("x = 1\nwait 1s\n", 1, "crash S1"), "x = 1; wait 0ms; crash S1; wait 1s"),
         (editing::insert("servers 3\n", 1, "manual off"), "servers 3; manual off"),
+        (
+            editing::insert("option noop on\nx = 1\n", 1, "option election 1-2s"),
+            "option noop on; option election 1-2s; x = 1",
+        ),
         (editing::insert("x = 1\n", 0, "elect S1"), "elect S1; x = 1"),
         (editing::insert("x = 1\n", 0, "manual"), "manual; x = 1"),
         (editing::replace("manual off\nx = 1\nelect S1\n", 0, ""), "x = 1; elect S1"),

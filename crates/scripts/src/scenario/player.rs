@@ -248,11 +248,18 @@ impl Player {
 /// Whether a command at the top of a file is meant to come before the first election.
 fn sets_up(command: &Command) -> bool {
     match command {
+        Command::Timeout(servers) => !servers.contains(&ServerRef::Leader),
+        command => configures(command),
+    }
+}
+
+/// Whether a command only changes the conditions under which the servers run.
+pub(super) fn configures(command: &Command) -> bool {
+    match command {
         Command::Sites(SiteCommand::Operate(SiteOperation::Crash | SiteOperation::CutOff, _)) => false,
         Command::Option(_) | Command::Sites(_) | Command::Manual(_) | Command::Rule(..) => true,
         // A line that names the leader has to wait for one.
         Command::Latency { from, to, .. } => ![from, to].contains(&&ServerRef::Leader),
-        Command::Timeout(servers) => !servers.contains(&ServerRef::Leader),
         _ => false,
     }
 }

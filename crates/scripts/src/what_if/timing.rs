@@ -5,7 +5,7 @@
 //! these: it plays the script and compares.
 
 use super::transcript::{BYTES_MAX, default_setup};
-use crate::scenario::{self, Line, describes_cluster, is_staged, read_lines};
+use crate::scenario::{self, Line, describes_cluster, find_first_timeouts, is_staged, read_lines};
 use wavetank_console::Command;
 use wavetank_timeline::TimedAction;
 
@@ -56,6 +56,10 @@ fn is_always_stopped(text: &str) -> bool {
 pub(super) fn keep_past(old: &str, lines: &[&str], at: usize, markers: &[&str]) -> String {
     let plain = lines.join("\n");
     if plain.len() > BYTES_MAX || is_always_stopped(old) && is_always_stopped(&plain) {
+        return plain;
+    }
+    // The first timeouts are a part of the setup, so they are meant to change the whole run.
+    if find_first_timeouts(&read_lines(&plain)).contains_key(&(at + 1)) {
         return plain;
     }
     let past = read_past(old, at);

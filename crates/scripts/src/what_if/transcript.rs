@@ -21,6 +21,14 @@ pub(super) fn default_setup() -> Setup {
     Setup::new(5, 1)
 }
 
+/// Moves a script's first `option election` out of its setup. `None` if the setup has no such line.
+fn keep_default_timeouts(text: &str) -> Option<String> {
+    let number = *scenario::find_first_timeouts(&scenario::read_lines(text)).keys().next()?;
+    let mut lines = Vec::from_iter(text.lines());
+    lines.insert(number - 1, scenario::NO_PAUSE);
+    Some(lines.join("\n"))
+}
+
 /// A played script.
 pub struct Transcript {
     /// The run after the last line that has played.
@@ -79,11 +87,14 @@ impl Transcript {
     }
 
     /// Plays the script that was stored with a recording, if it yields exactly that recording. One from release 0.7 or
-    /// earlier may need quotes around some values first.
+    /// earlier may need quotes around some values first, or a line that keeps the default for its first timeouts.
     #[must_use]
     pub fn of_recording(text: &str, recording: &Recording) -> Option<Transcript> {
         let play = |text: &str| Transcript::play(text).ok().filter(|it| it.run.recording() == *recording);
-        play(text).or_else(|| play(&requote_script(text)))
+        play(text).or_else(|| {
+            let requoted = requote_script(text);
+            play(&requoted).or_else(|| play(&keep_default_timeouts(&requoted)?))
+        })
     }
 
     /// Returns the script.
