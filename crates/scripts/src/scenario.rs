@@ -115,9 +115,11 @@ fn play_lines(lines: &[Line], setup: &Setup, is_staged: bool) -> Result<Scenario
     }
     let mut player = Player::new(start(head, setup)?, is_staged, begins_running);
 
-    let moves =
-        body[usize::from(begins_running)..].iter().filter(|it| !first_timeouts.contains_key(&it.number));
-    for Line { number, text, command } in moves {
+    for Line { number, text, command } in &body[usize::from(begins_running)..] {
+        if first_timeouts.contains_key(number) {
+            player.begin_line(*number);
+            continue;
+        }
         let played = command.clone().and_then(|command| player.play(*number, text, command));
         played.map_err(|what| player.blame(*number, what))?;
         if player.has_stopped() {

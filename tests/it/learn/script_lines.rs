@@ -366,6 +366,8 @@ fn an_election_timeout_in_a_scripts_setup_holds_for_the_first_timers() {
         assert!((1000..5000).contains(&elected_ms(top)), "{top}");
     }
     assert!(elected_ms("wait 0ms\noption election 1-2s") < 1000);
+    let lines = Transcript::play("option noop on\noption election 1-2s").unwrap().lines;
+    assert!(lines[0].until == 1 && lines[1].words.concat().contains("leader"), "{:?}", lines[1].words);
     assert_eq!(play("\noption election 2-1s\nx = 1", &Setup::new(5, 1)).err().unwrap().line, 2);
 }
 

@@ -119,13 +119,7 @@ impl Player {
 
         self.warn(line, find_doubt(text, &command, Place::Script));
         let before = self.world().events();
-        self.scenario.starts.push(CommandStart {
-            line,
-            events: before,
-            actions: self.scenario.run.actions().len(),
-            answers: self.scenario.answers.len(),
-            rounds: self.scenario.rounds.len(),
-        });
+        self.begin_line(line);
         if command == Command::BeginRounds {
             self.begin_rounds()?;
         } else if self.scenario.is_staged && self.world().is_manual() {
@@ -135,6 +129,17 @@ impl Player {
         }
         self.has_waited = is_wait || self.has_waited && self.world().events() == before;
         is_bounded(&self.scenario.run)
+    }
+
+    /// Whatever happens from here to the next line is this line's outcome.
+    pub(super) fn begin_line(&mut self, line: usize) {
+        self.scenario.starts.push(CommandStart {
+            line,
+            events: self.world().events(),
+            actions: self.scenario.run.actions().len(),
+            answers: self.scenario.answers.len(),
+            rounds: self.scenario.rounds.len(),
+        });
     }
 
     fn begin_rounds(&mut self) -> Result<(), LocalizedText> {

@@ -91,10 +91,8 @@ impl Transcript {
     #[must_use]
     pub fn of_recording(text: &str, recording: &Recording) -> Option<Transcript> {
         let play = |text: &str| Transcript::play(text).ok().filter(|it| it.run.recording() == *recording);
-        play(text).or_else(|| {
-            let requoted = requote_script(text);
-            play(&requoted).or_else(|| play(&keep_default_timeouts(&requoted)?))
-        })
+        let play_either = |text: &str| play(text).or_else(|| play(&keep_default_timeouts(text)?));
+        play_either(text).or_else(|| play_either(&requote_script(text)))
     }
 
     /// Returns the script.
