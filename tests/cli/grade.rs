@@ -114,22 +114,26 @@ fn a_student_who_hands_in_twice_counts_once_in_the_mean_and_the_statistics() {
             fs::write(folder.join(format!("class/{file}.json")), saved.to_file()).unwrap();
         }
         let [class, quiz] = ["class", "quiz.md"].map(|it| folder.join(it).display().to_string());
-        let output = wavetank(&["grade", &class, "--assignment", &quiz]);
-        output.out + &output.err
+        ["table", "csv", "json"]
+            .map(|it| wavetank(&["grade", &class, "--assignment", &quiz, "--format", it]).out)
     };
 
     let (first, second, other) = ("ada_11_901_a", "ada_11_902_a", "ada_12_903_a");
-    for (files, mean, step, remark) in [
-        ([("a1", "Ada", &[1][..]), ("a2", "ada", &[1, 1])], "1.0", "1 of 2", Some("count only a2,")),
-        ([("a1", "Ada", &[1, 0]), ("a2", "Ada", &[1, 1])], "1.0", "2 of 3", Some("a1 and a2 have different")),
-        ([("a1", "", &[1, 1]), ("a2", "", &[1, 1])], "1.3", "2 of 3", None),
-        ([(first, "", &[1]), (second, "", &[1, 1])], "1.0", "1 of 2", None),
-        ([(first, "Ada", &[1, 0]), (second, "Ada", &[1, 1])], "0.0", "0 of 1", None),
-        ([(first, "Ada", &[1, 1]), (other, "Ada", &[1, 1])], "1.3", "2 of 3", None),
+    for (files, mean, step, notes) in [
+        ([("a1", "Ada", &[1][..]), ("a2", "ada", &[1, 1])], "1.0", "1 of 2", ["has all of", ""]),
+        ([("a1", "Ada", &[1, 0]), ("a2", "Ada", &[1, 1])], "1.0", "2 of 3", ["has different work"; 2]),
+        ([("a1", "", &[1, 1]), ("a2", "", &[1, 1])], "1.3", "2 of 3", [""; 2]),
+        ([(first, "", &[1]), (second, "", &[1, 1])], "1.0", "1 of 2", ["has all of", ""]),
+        ([(first, "", &[1, 0]), (second, "", &[0, 1])], "0.5", "1 of 2", ["", "the same mark"]),
+        ([(first, "Ada", &[1, 0]), (second, "Ada", &[1, 1])], "0.0", "0 of 1", ["contradicts"; 2]),
+        ([(first, "Ada", &[1, 1]), (other, "Ada", &[1, 1])], "1.3", "2 of 3", [""; 2]),
     ] {
-        let told = grade(files);
-        assert!(told.contains(&format!("Graded: 3 of 3. Mean points: {mean}.")), "{told}");
-        assert!(told.contains(&format!("step 1: {step} right")), "{told}");
-        assert!(remark.map_or(!told.contains("same name"), |remark| told.contains(remark)), "{told}");
+        let [table, csv, json] = grade(files);
+        assert!(table.contains(&format!("Graded: 3 of 3. Mean points: {mean}.")), "{table}");
+        assert!(table.contains(&format!("step 1: {step} right")), "{table}");
+        for (row, note) in table.lines().skip(1).zip(notes).chain(csv.lines().skip(1).zip(notes)) {
+            assert!(row.contains(note) && row.contains("another file") != note.is_empty(), "{row}");
+            assert!(json.contains(note), "{json}");
+        }
     }
 }

@@ -87,11 +87,11 @@ impl ClassGrades {
         line.push(self.total(row).map(|points| points.to_string()).unwrap_or_default());
         let Some(grade) = row.itemised() else {
             line.resize(SUMMARY_COLUMNS - 1, String::new());
-            line.push(row.notes.join("; "));
+            line.push(row.list_notes().join("; "));
             return line;
         };
         line.extend([self.assignment.right(grade), ClassGrades::reached(grade)].map(|sum| sum.to_string()));
-        line.push(row.notes.join("; "));
+        line.push(row.list_notes().join("; "));
         let questions = self.assignment.questions.iter().map(|(step, _)| (*step, false));
         let items = questions.chain(self.assignment.tasks().map(|step| (step, true)));
         for ((step, is_task), (worth, is_earned)) in items.zip(self.assignment.points(grade)) {

@@ -3,7 +3,7 @@
 use super::archived_lessons::{ArchivedVersion, read_archived};
 use super::lesson_path_normalisation::NormalisedLessonPath;
 use super::lesson_progress_lookup::LessonProgressMatcher;
-use super::mark_sheet::{DoneItem, MarkColumn, MarkSheet, MarkedFile, MarkedWork, StudentMarks};
+use super::mark_sheet::{DoneItem, MarkColumn, MarkSheet, MarkedFile, MarkedWork, RepeatedWork};
 use super::submission_paths::SubmittedFile;
 use super::submission_walker::{FileReadResult, walk_class};
 use super::submitter::Submitter;
@@ -43,9 +43,17 @@ pub struct GradedFile {
     scaled_points: Option<u32>,
     /// The name of that version.
     scaled_from: Option<&'static str>,
+    /// How this file compares with the student's other ones.
+    repeat: Option<RepeatedWork>,
 }
 
 impl GradedFile {
+    /// Returns the notes, and what the student's other files mean for this one's grade.
+    pub(super) fn list_notes(&self) -> Vec<String> {
+        let repeat = self.repeat.filter(|_| self.grade.is_some()).map(|it| it.explain().into());
+        self.notes.iter().cloned().chain(repeat).collect()
+    }
+
     /// Returns the grade item by item. A scaled total has none.
     pub(super) fn itemised(&self) -> Option<&StudentGrade> {
         self.grade.as_ref().filter(|_| self.scaled_points.is_none())
@@ -136,7 +144,7 @@ impl ClassGrades {
         self.identity.add_translation(text);
     }
 
-    /// Returns warnings about flaws and settled edits of the lesson, the names of the files, and repeated hand-ins.
+    /// Returns warnings about flaws and settled edits of the lesson, the names of the files, and files that disagree.
     #[must_use]
     pub fn warnings(&self) -> Vec<String> {
         let marks = self.marks();
@@ -146,7 +154,6 @@ impl ClassGrades {
             .map(ToString::to_string)
             .chain(marks.describe_settled_edits())
             .chain(conflicts)
-            .chain(marks.namesakes().iter().map(|it| explain_namesakes(it).into()))
             .collect()
     }
 
@@ -188,6 +195,10 @@ impl ClassGrades {
                 let why = say!("grade-namesakes", names = all(self.addresses.iter().map(String::as_str)));
                 (row.grade, row.notes, row.is_by_name) = (None, vec![why.into()], false);
             }
+        }
+        let repeats = self.marks().find_repeats(0);
+        for (row, repeat) in self.rows.iter_mut().zip(repeats) {
+            row.repeat = repeat;
         }
         Ok(())
     }
@@ -370,21 +381,8 @@ impl ClassGrades {
 
     /// Returns the rows that count in the mean and the statistics.
     pub(super) fn counted_rows(&self) -> impl Iterator<Item = &GradedFile> {
-        let counts = self.marks().find_counted_files(0);
-        self.rows.iter().zip(counts).filter_map(|(row, counts)| counts.then_some(row))
+        self.rows.iter().filter(|row| matches!(row.repeat, None | Some(RepeatedWork::Namesake)))
     }
-}
-
-/// Says which of the files with one typed name count.
-fn explain_namesakes(group: &StudentMarks) -> LocalizedText {
-    let counted = group.fullest_attempts(0);
-    say!(
-        "grade-same-name",
-        files = all(group.files.iter().map(|file| file.name.as_str())),
-        name = group.files[0].student.as_str(),
-        count = counted.len(),
-        counted = all(counted.iter().map(|(file, _)| file.name.as_str()))
-    )
 }
 
 /// Whether a text, or its beginning, looks like a learner's progress.

@@ -152,6 +152,31 @@ impl StudentMark {
     }
 }
 
+/// How a file's work on a lesson compares with the same student's other files.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum RepeatedWork {
+    /// Another file has all of it.
+    Included,
+    /// Another file has different work, which earns the same mark.
+    SameMark,
+    /// Another file has different work, so the student has no mark.
+    Conflicting,
+    /// Another file with the same typed name has different work. Both count, since they may be two students'.
+    Namesake,
+}
+
+impl RepeatedWork {
+    pub fn explain(self) -> LocalizedText {
+        let repeat = match self {
+            RepeatedWork::Included => "included",
+            RepeatedWork::SameMark => "sameMark",
+            RepeatedWork::Conflicting => "conflicting",
+            RepeatedWork::Namesake => "namesake",
+        };
+        say!("grade-repeated", repeat)
+    }
+}
+
 /// The files of one student, and their mark in each column.
 pub(super) struct StudentMarks<'a> {
     pub files: Vec<&'a MarkedFile>,
@@ -240,34 +265,32 @@ impl MarkSheet {
         self.group_files(|file| file.submitter.student().map(|it| (it.platform, &it.id)))
     }
 
-    /// Lists the names that were typed in several files without a platform's ID, as if each were one student.
-    pub(super) fn namesakes(&self) -> Vec<StudentMarks<'_>> {
-        let mut groups = self.group_files(|file| {
-            let has_work = file.works.iter().any(|work| work.points.is_some());
+    /// Returns for each file how its work on a lesson compares with the same student's other files, if that matters.
+    /// Files without a platform's ID are compared if they have the same typed name.
+    pub(super) fn find_repeats(&self, column: usize) -> Vec<Option<RepeatedWork>> {
+        let namesakes = self.group_files(|file| {
             let has_only_name = file.submitter.student().is_none() && !file.student.is_empty();
-            (has_work && has_only_name).then(|| file.student.to_lowercase())
+            has_only_name.then(|| file.student.to_lowercase())
         });
-        groups.retain(|group| group.files.len() > 1);
-        groups
-    }
 
-    /// Returns for each file whether it counts in a lesson's statistics, so that nobody counts twice. Files with one
-    /// typed name all count if they contradict each other, since they may be two students'.
-    pub(super) fn find_counted_files(&self, column: usize) -> Vec<bool> {
-        let mut counts = vec![true; self.files.len()];
-        let identified = self.students().into_iter().filter(|student| student.files.len() > 1);
-        for student in identified.chain(self.namesakes()) {
-            let mut counted = student.fullest_attempts(column);
-            if student.on_platform().is_some() {
-                counted.truncate(usize::from(student.marks[column] != StudentMark::Conflicting));
-            }
-            for file in student.files {
-                if let Some(at) = self.files.element_offset(file) {
-                    counts[at] = counted.iter().any(|(it, _)| std::ptr::eq(*it, file));
-                }
+        let mut repeats = vec![None; self.files.len()];
+        for student in self.students().into_iter().chain(namesakes).filter(|it| it.files.len() > 1) {
+            let fullest = student.fullest_attempts(column);
+            for &file in &student.files {
+                let Some(at) = self.files.element_offset(file) else { continue };
+                repeats[at] = match fullest.iter().position(|(it, _)| std::ptr::eq(*it, file)) {
+                    None => Some(RepeatedWork::Included),
+                    Some(_) if fullest.len() == 1 => None,
+                    Some(_) if student.on_platform().is_none() => Some(RepeatedWork::Namesake),
+                    Some(_) if student.marks[column] == StudentMark::Conflicting => {
+                        Some(RepeatedWork::Conflicting)
+                    }
+                    Some(0) => None,
+                    Some(_) => Some(RepeatedWork::SameMark),
+                };
             }
         }
-        counts
+        repeats
     }
 
     /// A file without a key stands alone.

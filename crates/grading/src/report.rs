@@ -109,7 +109,7 @@ fn format_table(class: &ClassGrades) -> String {
     let mut text = format!("{:wide$}  predictions  goals     points\n", "file");
 
     for row in &class.rows {
-        let (name, notes) = (name(row).replace(char::is_control, " "), row.notes.join("; "));
+        let (name, notes) = (name(row).replace(char::is_control, " "), row.list_notes().join("; "));
         if row.grade.is_none() {
             // Writing to a string never fails.
             let _ = writeln!(text, "{name:wide$}  not graded: {notes}");
@@ -161,7 +161,7 @@ fn format_csv(class: &ClassGrades, rows: &[&GradedFile]) -> String {
             );
         }
         line.resize(columns, String::new());
-        line.push(escape_formula(&row.notes.join("; ")));
+        line.push(escape_formula(&row.list_notes().join("; ")));
         line.push(class.total(row).map(|points| points.to_string()).unwrap_or_default());
         line
     };
@@ -187,7 +187,7 @@ fn format_json(class: &ClassGrades, lesson: &str, rows: &[&GradedFile]) -> Strin
         /// The steps whose points were given because their question or task is new.
         #[serde(skip_serializing_if = "Vec::is_empty")]
         excused: Vec<usize>,
-        notes: &'a [String],
+        notes: Vec<String>,
     }
     #[derive(Serialize)]
     struct GradesJson<'a> {
@@ -208,7 +208,7 @@ fn format_json(class: &ClassGrades, lesson: &str, rows: &[&GradedFile]) -> Strin
             points: class.total(row),
             uncertain: row.uncertain().map(|edit| edit.step + 1).collect(),
             excused: row.excused().map(|edit| edit.step + 1).collect(),
-            notes: &row.notes,
+            notes: row.list_notes(),
         }
     });
     let (files, questions) = (files.collect(), class.question_statistics());

@@ -211,9 +211,11 @@ grade-marks-differ = { $title }: { $files } differ in { $count ->
     [yes] , which does not change the mark
    *[no] ; keep only the file that counts
 }
-grade-same-name = { $files } were handed in under the same name, “{ $name }”. { $count ->
-    [one] The mean and the statistics count only { $counted }, which has all of that work.
-   *[other] { $counted } have different work, so each counts in the mean and the statistics. If they are from one student, grade again with only the file that should count.
+grade-repeated = { $repeat ->
+    [included] not counted, because another file with this student's name has all of this work
+    [sameMark] not counted, because another file from this student earns the same mark
+    [conflicting] not counted, because another file from this student contradicts it
+   *[namesake] another file with this student's name has different work; if both are from one student, keep only the one that counts
 }
 grade-attempt = { $file } ({ $points ->
     [one] 1 point

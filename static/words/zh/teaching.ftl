@@ -198,9 +198,11 @@ grade-marks-differ = { $title }：{ $files } 有 { $count } 步不同（第 { $s
     [yes] ，但不影响分数
    *[no] ；请只保留应计分的文件
 }
-grade-same-name = { $files } 是用同一个名字“{ $name }”提交的。{ $count ->
-    [1] { $counted } 包含其中的全部作答，因此平均分和统计只计入这个文件。
-   *[other] { $counted } 的作答不同，因此都计入平均分和统计。如果它们来自同一名学生，请只保留应计分的文件并重新评分。
+grade-repeated = { $repeat ->
+    [included] 未计入，因为该学生名下的另一个文件已包含这些作答
+    [sameMark] 未计入，因为该学生的另一个文件得分相同
+    [conflicting] 未计入，因为它与该学生的另一个文件相矛盾
+   *[namesake] 另一个同名学生的文件作答不同；如果两个文件来自同一名学生，请只保留应计分的那个
 }
 grade-attempt = { $file }（{ $points } 分）
 grade-flawed-lesson = { $flaw }修正本课的这个错误之前，分数可能不对。
