@@ -79,7 +79,10 @@ impl MarkedWork {
                 .iter()
                 .any(|it| (it.step, it.is_task, it.change) == (edit.step, edit.is_task, ItemChange::Excused))
         };
-        other.done.iter().all(|item| self.done.contains(item))
+        // A scaled total has no items to compare.
+        let has_lower_total = other.edits.is_empty() && self.points < other.points;
+        !has_lower_total
+            && other.done.iter().all(|item| self.done.contains(item))
             && self.edits.iter().all(|edit| !is_excused(self, edit) || is_excused(other, edit))
     }
 }
@@ -328,5 +331,27 @@ impl MarkSheet {
             files = self.files.len(),
             system = self.system_files
         )
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_higher_of_two_scaled_totals_counts_in_either_order() {
+        for totals in [[1, 3], [3, 1]] {
+            let files = totals.map(|points| MarkedFile {
+                works: vec![MarkedWork {
+                    points: Some(points),
+                    scaled_from: Some("old"),
+                    ..MarkedWork::default()
+                }],
+                ..MarkedFile::default()
+            });
+            let student = StudentMarks { files: files.iter().collect(), marks: Vec::new() };
+            let column = MarkColumn { title: String::new(), most: 4, stages: None };
+            assert_eq!(student.combine(0, &column), StudentMark::Points(3));
+        }
     }
 }
