@@ -65,9 +65,13 @@ export async function electsAndCommits(browser, address) {
   const page = await browser.newPage();
   await page.goto(`${address}?seed=7`);
   await started(page);
-  await page.waitForFunction(() => window.wavetank.state().leaders.length === 1);
+  // The page plays by itself, but a busy machine gives it too few frames to get far.
+  await page.waitForFunction(() => window.wavetank.state().nowUs > 0);
+  const afterASecond = () => page.evaluate(() => window.wavetank.runFor(1000) && window.wavetank.state());
+  assert.equal((await afterASecond()).leaders.length, 1);
   await page.locator(".ask .field").fill("x=42");
   await page.keyboard.press("Enter");
-  await page.waitForFunction(() => window.wavetank.state().servers.every((server) => server.store.x === "42"));
+  await page.waitForFunction(() => window.wavetank.recording().actions.length > 0);
+  assert.deepEqual((await afterASecond()).servers.map((server) => server.store.x), Array(5).fill("42"));
   await page.close();
 }
