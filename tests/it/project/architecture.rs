@@ -62,6 +62,24 @@ fn every_function_that_the_table_of_sections_names_exists() {
     assert!(named > 80, "only {named} functions are named");
 }
 
+/// Cargo notices a changed file in such a folder by itself, but not a new one.
+#[test]
+fn every_folder_that_is_compiled_in_is_watched_by_a_build_script() {
+    let mut count = 0;
+    for entry in read_visible(Path::new(env!("CARGO_MANIFEST_DIR")).join("crates")) {
+        let script = std::fs::read_to_string(entry.path().join("build.rs")).unwrap_or_default();
+        for path in sources(&entry.path()) {
+            let source = std::fs::read_to_string(&path).unwrap();
+            for rest in source.split("include_dir!(\"$CARGO_MANIFEST_DIR/").skip(1) {
+                let (folder, _) = rest.split_once('"').unwrap();
+                assert!(script.contains(&format!("rerun-if-changed={folder}\"")), "{path:?}: {folder}");
+                count += 1;
+            }
+        }
+    }
+    assert!(count > 0);
+}
+
 #[test]
 fn no_two_public_types_of_the_engine_share_a_name() {
     let mut files_by_name = std::collections::BTreeMap::<String, Vec<PathBuf>>::new();
