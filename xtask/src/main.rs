@@ -8,9 +8,9 @@ mod bench;
 mod bindgen_shim;
 mod browser_setup;
 mod campaign_doc_tests;
-mod compare_builds;
 #[cfg(all(test, target_os = "linux"))]
-mod dependency_cache;
+mod ci_workspace;
+mod compare_builds;
 mod doc_links;
 #[cfg(test)]
 mod engine_sharing;
