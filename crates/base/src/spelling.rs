@@ -8,15 +8,18 @@ const WORD_MAX: usize = 30;
 
 /// Returns the name closest to a misspelled word, if one is close enough.
 pub fn nearest<'a>(word: &str, names: impl Iterator<Item = &'a str>) -> Option<&'a str> {
-    if word.chars().count() > WORD_MAX {
+    let length = word.chars().count();
+    if length > WORD_MAX {
         return None;
     }
 
     let word = word.to_ascii_lowercase();
+    let bearable = (length / 3).clamp(1, 3);
+    // An edit changes the length by at most one, and lengths are much quicker to compare.
+    let names = names.filter(|name| name.chars().count().abs_diff(length) <= bearable);
     // Swapping two neighbouring letters counts as one edit.
     let distances = names.map(|name| (strsim::osa_distance(&word, &name.to_ascii_lowercase()), name));
     let (least, name) = distances.min_by_key(|(distance, _)| *distance)?;
-    let bearable = (word.chars().count() / 3).clamp(1, 3);
     (least <= bearable).then_some(name)
 }
 
@@ -116,6 +119,9 @@ mod tests {
             ("leadre", Some("leader")),
             ("LASTTREM", Some("lastTerm")),
             ("comit", Some("commit")),
+            ("leaderrr", Some("leader")),
+            ("leaderrrr", Some("leader")),
+            ("leaderrrrr", None),
             ("apple", None),
             ("", None),
         ];
