@@ -8,7 +8,8 @@ import { atStep, card, press } from "../page/course.mjs";
 import { launch, started } from "../page/lib.mjs";
 import { serve } from "../page/serve.mjs";
 import { SOLUTIONS, control, editor, enter, patch, truncating } from "../page/write.mjs";
-import { pack, workplace } from "./outside.mjs";
+import { linkPackage } from "./lib.mjs";
+import { workplace } from "./outside.mjs";
 import { readSheet, zip } from "./zip.mjs";
 
 const PROGRAM = "node node_modules/wavetank/program/main.js";
@@ -84,8 +85,7 @@ async function doCourse(page, { name, choices, number, range, code }) {
 test("the exported marks of a course are those that its students earned", async (t) => {
   const place = workplace();
   t.after(() => place.remove());
-  pack(place);
-  place.must("npm install --prefix . ./wavetank.tgz");
+  linkPackage(place.folder);
   for (const [name, text] of Object.entries(COURSE)) place.write(`raft/${name}`, text);
   place.must(`${PROGRAM} course raft`);
 

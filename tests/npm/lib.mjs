@@ -15,12 +15,17 @@ export const PACKAGE = resolve(process.env.WAVETANK_PACKAGE ?? join(ROOT, "targe
 /** One of the package's files, as a module. */
 export const load = (name) => import(pathToFileURL(join(PACKAGE, name)));
 
+/** Installs the package as a link, which takes no time. Tests of what a release contains need `pack` instead. */
+export function linkPackage(folder) {
+  mkdirSync(join(folder, "node_modules"));
+  symlinkSync(PACKAGE, join(folder, "node_modules", "wavetank"), "junction");
+}
+
 /** A new folder in which the package is installed; it is gone when the test is over. */
 export function installed(t) {
   const folder = mkdtempSync(join(tmpdir(), "wavetank-package-"));
   t.after(() => rmSync(folder, { recursive: true }));
-  mkdirSync(join(folder, "node_modules"));
-  symlinkSync(PACKAGE, join(folder, "node_modules", "wavetank"), "junction");
+  linkPackage(folder);
   return folder;
 }
 

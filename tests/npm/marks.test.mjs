@@ -4,14 +4,14 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { pack, workplace } from "./outside.mjs";
+import { linkPackage } from "./lib.mjs";
+import { workplace } from "./outside.mjs";
 import { readSheet, zip } from "./zip.mjs";
 
 const PROGRAM = "node node_modules/wavetank/program/main.js";
 const place = workplace();
 before(() => {
-  pack(place);
-  place.must("npm install --prefix . ./wavetank.tgz");
+  linkPackage(place.folder);
 });
 after(() => place.remove());
 

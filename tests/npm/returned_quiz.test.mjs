@@ -6,7 +6,8 @@ import { test } from "node:test";
 import { atStep, card, press } from "../page/course.mjs";
 import { launch, started } from "../page/lib.mjs";
 import { serve } from "../page/serve.mjs";
-import { pack, workplace } from "./outside.mjs";
+import { linkPackage } from "./lib.mjs";
+import { workplace } from "./outside.mjs";
 
 const PROGRAM = "node node_modules/wavetank/program/main.js";
 const ENGLISH = { overwrite: "May a leader overwrite its own entries?", yes: "True", no: "False", crashes: (count) => `How many crashes do ${count} servers survive?` };
@@ -27,8 +28,7 @@ function writeQuiz(words, isCorrected) {
 test("a corrected quiz keeps its marks, and comes back with the key", async (t) => {
   const place = workplace();
   t.after(() => place.remove());
-  pack(place);
-  place.must("npm install --prefix . ./wavetank.tgz");
+  linkPackage(place.folder);
   const publish = (marker, isCorrected) => {
     place.write("c/course.md", `# Raft\n- quiz.md (${marker})\n`);
     place.write("c/quiz.md", writeQuiz(ENGLISH, isCorrected));
