@@ -162,7 +162,7 @@ impl CourseGrader {
         let find_earlier = |(column, _): &(usize, &ClassGrades)| {
             let works = sheet.files.iter().flat_map(|file| &file.works);
             let graded = works.filter(|work| work.column == *column && work.points.is_some());
-            ClassGrades::of_shared_version(graded.map(|work| work.scaled_from))
+            ClassGrades::of_shared_version(graded.map(|work| work.scaled_from.as_deref()))
         };
         let earlier = Vec::from_iter(lessons.iter().map(find_earlier));
         if earlier.iter().all(Option::is_none) {

@@ -205,8 +205,8 @@ impl ClassGrades {
 
     /// Returns a class for the earlier version from which all works were scaled, if there is one. Graded in that
     /// version, a class keeps the columns and the marks that it had before the lesson was rewritten.
-    pub(super) fn of_shared_version(
-        mut scaled_from: impl Iterator<Item = Option<&'static str>>,
+    pub(super) fn of_shared_version<'a>(
+        mut scaled_from: impl Iterator<Item = Option<&'a str>>,
     ) -> Option<ClassGrades> {
         let name = scaled_from.next()??;
         let text = read_archived(name).filter(|_| scaled_from.all(|other| other == Some(name)))?;
@@ -332,7 +332,7 @@ impl ClassGrades {
             done: answered.chain(solved).collect(),
             uncertain: self.list_unmarked(row),
             edits: row.edits.clone(),
-            scaled_from: row.scaled_from,
+            scaled_from: row.scaled_from.map(String::from),
             ..MarkedWork::default()
         }
     }

@@ -57,8 +57,7 @@ pub(super) struct MarkedWork {
     /// How the lesson has changed since this work.
     pub edits: Vec<ItemEdit>,
     /// The earlier version of a built-in lesson from which `points` were scaled.
-    #[serde(skip)]
-    pub scaled_from: Option<&'static str>,
+    pub scaled_from: Option<String>,
 }
 
 /// An answered question, or a solved task. Which wrong answer was given matters to no mark.
@@ -79,10 +78,7 @@ impl MarkedWork {
                 .iter()
                 .any(|it| (it.step, it.is_task, it.change) == (edit.step, edit.is_task, ItemChange::Excused))
         };
-        // A scaled total has no items to compare.
-        let has_lower_total = other.edits.is_empty() && self.points < other.points;
-        !has_lower_total
-            && other.done.iter().all(|item| self.done.contains(item))
+        other.done.iter().all(|item| self.done.contains(item))
             && self.edits.iter().all(|edit| !is_excused(self, edit) || is_excused(other, edit))
     }
 }
@@ -160,6 +156,8 @@ impl StudentMark {
 pub(super) enum RepeatedWork {
     /// Another file has all of it.
     Included,
+    /// Another file has at least as many points, and one of the two is from an earlier version of the lesson.
+    Outscored,
     /// Another file has different work, which earns the same mark.
     SameMark,
     /// Another file has different work, so the student has no mark.
@@ -172,6 +170,7 @@ impl RepeatedWork {
     pub fn explain(self) -> LocalizedText {
         let repeat = match self {
             RepeatedWork::Included => "included",
+            RepeatedWork::Outscored => "outscored",
             RepeatedWork::SameMark => "sameMark",
             RepeatedWork::Conflicting => "conflicting",
             RepeatedWork::Namesake => "namesake",
@@ -201,18 +200,28 @@ impl<'a> StudentMarks<'a> {
         self.files.iter().flat_map(|file| &file.works)
     }
 
-    /// Lists the graded attempts at a lesson that no other one includes, each with its file.
+    /// Lists the graded attempts at a lesson that no other one includes, each with its file. A scaled total has no
+    /// items to compare, so it replaces the others if it is the best mark.
     pub fn fullest_attempts(&self, column: usize) -> Vec<(&'a MarkedFile, &'a MarkedWork)> {
         let mut fullest: Vec<(&MarkedFile, &MarkedWork)> = Vec::new();
+        let mut best_scaled: Option<(&MarkedFile, &MarkedWork)> = None;
         for &file in &self.files {
             for work in file.works.iter().filter(|work| work.column == column && work.points.is_some()) {
-                if !fullest.iter().any(|(_, other)| other.includes(work)) {
+                if work.scaled_from.is_some() {
+                    if best_scaled.is_none_or(|(_, best)| best.points < work.points) {
+                        best_scaled = Some((file, work));
+                    }
+                } else if !fullest.iter().any(|(_, other)| other.includes(work)) {
                     fullest.retain(|(_, other)| !work.includes(other));
                     fullest.push((file, work));
                 }
             }
         }
-        fullest
+
+        match best_scaled {
+            Some(best) if fullest.iter().all(|(_, work)| work.points < best.1.points) => vec![best],
+            _ => fullest,
+        }
     }
 
     /// Whether an item of a lesson can't be marked, and was not done again in another file.
@@ -279,9 +288,14 @@ impl MarkSheet {
         let mut repeats = vec![None; self.files.len()];
         for student in self.students().into_iter().chain(namesakes).filter(|it| it.files.len() > 1) {
             let fullest = student.fullest_attempts(column);
+            let is_scaled = |file: &MarkedFile| {
+                file.works.iter().any(|it| it.column == column && it.scaled_from.is_some())
+            };
+            let counts_scaled = fullest.iter().any(|(file, _)| is_scaled(file));
             for &file in &student.files {
                 let Some(at) = self.files.element_offset(file) else { continue };
                 repeats[at] = match fullest.iter().position(|(it, _)| std::ptr::eq(*it, file)) {
+                    None if counts_scaled || is_scaled(file) => Some(RepeatedWork::Outscored),
                     None => Some(RepeatedWork::Included),
                     Some(_) if fullest.len() == 1 => None,
                     Some(_) if student.on_platform().is_none() => Some(RepeatedWork::Namesake),
@@ -338,20 +352,49 @@ impl MarkSheet {
 mod tests {
     use super::*;
 
+    fn scaled(points: u32) -> MarkedWork {
+        MarkedWork { points: Some(points), scaled_from: Some("old".into()), ..MarkedWork::default() }
+    }
+
+    fn today(points: u32, step: usize) -> MarkedWork {
+        let done = vec![DoneItem { step, is_task: false, is_right: true }];
+        MarkedWork { points: Some(points), done, ..MarkedWork::default() }
+    }
+
+    /// A sheet with one student's files, as the page gets it from its worker.
+    fn hand_in(works: &[MarkedWork]) -> MarkSheet {
+        let files = works.iter().map(|work| MarkedFile {
+            student: "Ada".into(),
+            works: vec![work.clone()],
+            ..MarkedFile::default()
+        });
+        let sheet = MarkSheet { files: files.collect(), ..MarkSheet::default() };
+        serde_json::from_str(&serde_json::to_string(&sheet).unwrap()).unwrap()
+    }
+
     #[test]
-    fn the_higher_of_two_scaled_totals_counts_in_either_order() {
-        for totals in [[1, 3], [3, 1]] {
-            let files = totals.map(|points| MarkedFile {
-                works: vec![MarkedWork {
-                    points: Some(points),
-                    scaled_from: Some("old"),
-                    ..MarkedWork::default()
-                }],
-                ..MarkedFile::default()
-            });
-            let student = StudentMarks { files: files.iter().collect(), marks: Vec::new() };
-            let column = MarkColumn { title: String::new(), most: 4, stages: None };
-            assert_eq!(student.combine(0, &column), StudentMark::Points(3));
+    fn a_student_who_did_two_versions_gets_the_better_mark_whichever_file_is_first() {
+        for (mut works, expected) in [
+            (vec![scaled(1), scaled(3)], StudentMark::Points(3)),
+            (vec![today(2, 0), scaled(1)], StudentMark::Points(2)),
+            (vec![today(2, 0), scaled(3)], StudentMark::Points(3)),
+            (vec![today(1, 0), today(2, 1), scaled(3)], StudentMark::Points(3)),
+            (vec![today(1, 0), today(3, 1), scaled(2)], StudentMark::Conflicting),
+        ] {
+            for _ in 0..works.len() {
+                works.rotate_left(1);
+                let sheet = hand_in(&works);
+                let student = StudentMarks { files: sheet.files.iter().collect(), marks: Vec::new() };
+                let column = MarkColumn { title: String::new(), most: 4, stages: None };
+                assert_eq!(student.combine(0, &column), expected, "{works:?}");
+            }
         }
+    }
+
+    #[test]
+    fn the_version_with_the_lower_mark_is_not_counted() {
+        let outscored = Some(RepeatedWork::Outscored);
+        assert_eq!(hand_in(&[today(2, 0), scaled(3)]).find_repeats(0), [outscored, None]);
+        assert_eq!(hand_in(&[today(2, 0), scaled(2)]).find_repeats(0), [None, outscored]);
     }
 }

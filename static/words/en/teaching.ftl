@@ -213,6 +213,7 @@ grade-marks-differ = { $title }: { $files } differ in { $count ->
 }
 grade-repeated = { $repeat ->
     [included] not counted, because another file with this student's name has all of this work
+    [outscored] not counted, because another file with this student's name has at least as many points
     [sameMark] not counted, because another file from this student earns the same mark
     [conflicting] not counted, because another file from this student contradicts it
    *[namesake] another file with this student's name has different work; if both are from one student, keep only the one that counts

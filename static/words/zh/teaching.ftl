@@ -200,6 +200,7 @@ grade-marks-differ = { $title }：{ $files } 有 { $count } 步不同（第 { $s
 }
 grade-repeated = { $repeat ->
     [included] 未计入，因为该学生名下的另一个文件已包含这些作答
+    [outscored] 未计入，因为另一份同名文件的得分不低于这一份
     [sameMark] 未计入，因为该学生的另一个文件得分相同
     [conflicting] 未计入，因为它与该学生的另一个文件相矛盾
    *[namesake] 另一个同名学生的文件作答不同；如果两个文件来自同一名学生，请只保留应计分的那个
